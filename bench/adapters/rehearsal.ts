@@ -7,6 +7,7 @@ import { ownValue, prototypeChain } from '../../src/io/own-data.ts';
 import { nowMs } from '../../src/lab/harness/real-clock.ts';
 import { replaceFunction } from './call-loops.ts';
 import { LeftCallbacks } from './left-callbacks.ts';
+import { mayLeaveMicrotasks, runMicrotasks } from './microtasks.ts';
 import { onLostProperty, onUnsharedAtomics } from './misused-data.ts';
 import { hasThen, toNative } from './thenables.ts';
 import { calls } from './thread-call.ts';
@@ -24,7 +25,7 @@ const MIN_PILE = 100;
 
 const UNCONSUMED = `It returns an iterator that nothing consumes, so its work is never done. Consume it in the call: () => [...iterate()], or () => Array.fromAsync(iterate()) if it is async. ${TIME_CALL_ALONE}`;
 const PILES_UP =
-  'It only starts its work, and leaves callbacks or timers that pile up. Return a promise that settles when the work is done, as in () => new Promise((resolve) => start(resolve)), and clear any timer that is no longer needed. If the call only queues a microtask, as creating a web stream does, let that run: async () => { start(); await new Promise(process.nextTick); }.';
+  'It only starts its work, and leaves callbacks or timers that pile up. Return a promise that settles when the work is done, as in () => new Promise((resolve) => start(resolve)), and clear any timer that is no longer needed. If the call only creates an object, return that.';
 
 /** What the calls have done with their data. These faults are thrown later, because the function might catch them. */
 let lostProperty: string | undefined;
@@ -48,6 +49,7 @@ async function rehearse(run: Run, shared: unknown, thread: number): Promise<unkn
       previous = result;
       result = run(shared, thread);
       if (hasThen(result)) result = await awaited(result);
+      else if (mayLeaveMicrotasks(result)) await runMicrotasks();
       items?.(result, shared);
     }
     size = left.size;

@@ -7,6 +7,7 @@ import { shellWord } from '../../io/shell-word.ts';
 import { discover } from '../../kernel/registry.ts';
 import { adapterLab } from '../../lab/adapter/adapter-lab.ts';
 import { scenarioRows, withDistinctNames } from '../../lab/adapter/row-names.ts';
+import { ignoredKeys } from '../../lab/adapter/row-warnings.ts';
 import { declaredValues, scenarioLab } from '../../lab/adapter/scenario-lab.ts';
 import { COUNTERPARTS } from '../../lab/adapter/subjects.ts';
 import { withOwn } from '../../lab/plan/own-registry.ts';
@@ -46,20 +47,21 @@ export async function labOfScenarios(args: Arguments): Promise<LabSpec> {
   const files = (await findFiles(args.words, args)).map((file, at) => {
     const word = args.words[at];
     if ('shape' in file) throw wrongLab(word, file);
-    const scenarios = file.scenarios.filter(({ threads }) => threads > 0);
-    if (scenarios.length > 0) return { ...file, scenarios, typed: word };
+    if (file.scenarios.some(({ threads }) => threads > 0)) return { ...file, typed: word };
     throw new UsageError(
       `${word} has only scenarios with main(). A lab times those with setup() and threads: see ${GUIDE}.`,
     );
   });
-  const rows = scenarioRows(files);
+  const all = scenarioRows(files);
+  const rows = all.filter(({ shape }) => shape.threads > 0);
   const named = namedSubjects(
     args,
     rows.map(({ name }) => name),
   );
   const declared = declaredValues(rows);
   const chosen = rows.filter(({ name }) => named?.includes(name) ?? true);
-  return scenarioLab(chosen, declared, readOverrides(args, declared), checkAfter);
+  const lab = await scenarioLab(chosen, declared, readOverrides(args, declared), checkAfter);
+  return { ...lab, earlyWarnings: ignoredKeys(named === null ? all : chosen) };
 }
 
 async function findFiles(words: readonly string[], args: Arguments): Promise<(FoundAdapter | FoundScenarios)[]> {

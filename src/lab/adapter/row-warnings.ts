@@ -7,7 +7,7 @@ import { distinctFunctions } from '../../results/values/function-views.ts';
 import { median } from '../../stats/median.ts';
 import { emptyFunctionWarnings } from './empty-function.ts';
 import { callsOf, casesOfRow, type MeasuredFunction, measuredFunctions, totalCalls } from './measured-functions.ts';
-import type { OpenedRow } from './subjects.ts';
+import type { OpenedRow, ScenarioRow } from './subjects.ts';
 
 /** A thread has starved if another one makes this many times as many calls of the same function. */
 const STARVATION_FACTOR = 10;
@@ -40,7 +40,7 @@ function warning(code: string, message: string, cure: string, evidence: Warning[
 }
 
 /** They are no errors, because a scenario may have keys of its own. */
-export function ignoredKeys(rows: readonly OpenedRow[]): Warning[] {
+export function ignoredKeys(rows: readonly ScenarioRow[]): Warning[] {
   const ignored = rows.flatMap(({ name, shape }) =>
     shape.ignoredKeys.flatMap((entry) => (entry.changesCalls ? [] : { ...entry, subject: name })),
   );

@@ -24,6 +24,12 @@ test.for([
     /console\.assert\(\): not first/,
   ],
   [
+    'the assert of another console fails',
+    '{ setup, threads: [(count) => new console.Console(process.stdout).assert(add(count) === 0)] }',
+    'failed',
+    /console\.assert/,
+  ],
+  [
     'each thread has its own memory',
     '((own) => ({ setup() {}, threads: [() => own[0]++] }))(setup())',
     'inconclusive',

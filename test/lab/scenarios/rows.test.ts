@@ -31,6 +31,31 @@ test('grouped scenarios are rows, and the thread counts of one row take none fro
   expect(cases.sort()).toEqual(['alone 1', 'group.list.1 1', 'group.list.1 2', 'group.pair 2']);
 });
 
+test('no scenario is skipped without a word', async () => {
+  const { lab, plan } = await plannedFor([save('export const set = new Set([row(() => 1)]), whole = { main() {} };')]);
+  expect(plan.sections[0].cells[0].subject.spec.name).toBe('set.0');
+  expect(lab.earlyWarnings).toMatchObject([{ evidence: { subject: 'whole', key: 'main' } }]);
+  const typo = save('export const group = [row(() => 1), { setup() {}, thread: [() => 1] }];');
+  await expect(plannedFor([typo])).rejects.toThrow(/'group\.1' needs threads/);
+});
+
+test('data that cannot be cloned fails its row, and a lost class that no call uses does not', async () => {
+  const file = save(`class Point { x = 1; toString() {} }
+    export const callback = row(({ run }) => run(), () => ({ run() {} })), point = row(({ x }) => x, () => new Point());`);
+  const { callback, point } = await measureRows(file, ...FLAGS);
+  expect([callback.error, point.error]).toEqual([expect.stringContaining('variable of the module'), null]);
+});
+
+test('the microtasks of a function that returns an object run between its batches', async () => {
+  const file = save(`let pending = 0;
+    export const create = row(() => {
+      if (++pending > 2000) throw new Error('The microtasks pile up');
+      Promise.resolve().then().then(() => pending--);
+      return {};
+    });`);
+  expect((await measureRows(file, ...FLAGS)).create.error).toBeNull();
+});
+
 test('data keeps its kind, and the threads load the code that node would', async () => {
   vi.stubEnv('NODE_OPTIONS', '--conditions=source');
   onTestFinished(() => void vi.unstubAllEnvs());
@@ -67,6 +92,11 @@ test('a file for another tool is not run, and gets the form of a scenario', asyn
   const refusal = await plannedFor([save("throw new Error('it has run');")]).catch(({ message }) => message);
   expect(refusal).toContain('export const slice = { setup, threads:');
   expect(refusal).not.toContain('function ');
+});
+
+test('so does such a file that has an export, and throws outside its tool', async () => {
+  const folder = temporaryFolder({ 'other.mjs': "export const list = []; throw new Error('no runner');" });
+  await expect(plannedFor([join(folder, 'other.mjs')])).rejects.toThrow(/export const slice.*no runner/s);
 });
 
 test('the rows of a file share one worker for setup', async () => {

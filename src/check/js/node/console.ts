@@ -1,11 +1,15 @@
 /** The `console` of a simulated thread. It formats nothing unless the thread's parent reads the output. */
-import { Console } from 'node:console';
+import { Console as RealConsole } from 'node:console';
 import { format } from 'node:util';
 import { withoutInstrumentation } from '../rewrite.ts';
 import { perThread, running } from '../running.ts';
 import { outputSinks, threadProcess } from './process.ts';
 
 const SILENT = Object.fromEntries(Object.keys(console).map((name) => [name, (): void => {}]));
+
+class Console extends RealConsole {
+  override assert = assert;
+}
 
 const logged = perThread(() => ({ error: [] as unknown[] }));
 
@@ -24,7 +28,6 @@ export const threadConsole: () => object = perThread(() => {
     time,
     timeLog,
     timeEnd,
-    assert,
   };
 });
 
