@@ -1,15 +1,11 @@
 /** A table of a lab's one screen. Where it is too wide, it loses its bars and its details, wraps its heads, and then continues in a second table. */
+
 import { styleText } from 'node:util';
 import { table, tableWidth } from '../../io/table.ts';
 import { padWidth, printable, rowLines, textWidth, wrapWidth } from '../../io/text-width.ts';
 import { barScaleSentence } from '../../results/values/bar-scale.ts';
-import {
-  barScale,
-  barShares,
-  captionWithNotes,
-  type OverviewTable,
-  withColumns,
-} from '../../results/values/overview-table.ts';
+import { barScale, barShares, captionWithNotes, withColumns } from '../../results/values/overview-table.ts';
+import { printedValues, type ShownTable } from '../../results/values/shown-table.ts';
 import type { TableOptions } from './table.ts';
 
 const GAP = '  ';
@@ -20,11 +16,11 @@ const MAX_HEAD_LINES = 3;
 /** A title that is wider than the names by more than this gets a line of its own, so that the values stay near their names. */
 const MAX_TITLE_OVERHANG = 30;
 
-export function renderOverviewTable(overview: OverviewTable, options: TableOptions): string {
+export function renderOverviewTable(overview: ShownTable, options: TableOptions): string {
   const { rows, barColumn } = overview;
   const { columns, colour } = options;
   const heads = headLines(overview, columns);
-  const values = [...heads, ...rows.map((row) => row.values)];
+  const values = [...heads, ...rows.map(printedValues)];
   const room = roomBesideValues(overview, columns);
   if (isSplit(overview, room))
     return halves(overview)
@@ -41,8 +37,8 @@ export function renderOverviewTable(overview: OverviewTable, options: TableOptio
   const cells = values.map((row, at) =>
     hasInnerBars ? row.toSpliced(barColumn + 1, 0, bars[at - heads.length] ?? '') : row,
   );
-  const align = cells[0].map((_, at) => (hasInnerBars && at === barColumn + 1 ? 'left' : 'right'));
-  const texts = table(cells, { align });
+  const align = overview.columns.map(({ isText }) => (isText ? 'left' : 'right'));
+  const texts = table(cells, { align: hasInnerBars ? align.toSpliced(barColumn + 1, 0, 'left') : align });
 
   const title = printable(overview.title);
   const startRoom = columns - tableWidth(cells) - GAP.length;
@@ -63,25 +59,25 @@ export function renderOverviewTable(overview: OverviewTable, options: TableOptio
 }
 
 /** Returns what stands below the table in a terminal of this width. */
-export function overviewCaption(overview: OverviewTable, columns: number): string {
+export function overviewCaption(overview: ShownTable, columns: number): string {
   return `${captionWithNotes(overview)} ${barsNote(overview, columns)}`.trim();
 }
 
 /** Says which bars are faster. Returns an empty string if the table has no bars at this width. */
-export function barsNote(overview: OverviewTable, columns: number): string {
+export function barsNote(overview: ShownTable, columns: number): string {
   return barsOf(overview, columns).length > 0 ? barScaleSentence(barScale(overview)) : '';
 }
 
 function roomBesideValues(
-  overview: OverviewTable,
+  overview: ShownTable,
   columns: number,
   heads: readonly string[][] = headLines(overview, columns),
 ): number {
-  return columns - tableWidth([...heads, ...overview.rows.map((row) => row.values)]) - GAP.length;
+  return columns - tableWidth([...heads, ...overview.rows.map(printedValues)]) - GAP.length;
 }
 
 /** Returns the heads on the fewest lines that leave room for the names, or on one line if no wrapping does. */
-function headLines(overview: OverviewTable, columns: number): string[][] {
+function headLines(overview: ShownTable, columns: number): string[][] {
   const nameWidth = Math.max(MIN_NAME, maxWidth(namesOf(overview, 0)));
   for (let count = 1; count <= MAX_HEAD_LINES; count++) {
     const wrapped = overview.heads.map((head) => wrapHead(head, count));
@@ -101,11 +97,11 @@ function wrapHead(head: string, maxLines: number): string[] {
   return [text];
 }
 
-function isSplit({ heads }: OverviewTable, room: number): boolean {
+function isSplit({ heads }: ShownTable, room: number): boolean {
   return room < MIN_NAME && heads.length > 1;
 }
 
-function namesOf({ rows }: OverviewTable, room: number): string[] {
+function namesOf({ rows }: ShownTable, room: number): string[] {
   const names = rows.map(({ name }) => GAP + printable(name));
   const width = maxWidth(names);
   const detailed = rows.map(({ detail }, at) =>
@@ -118,14 +114,14 @@ function maxWidth(texts: readonly string[]): number {
   return Math.max(0, ...texts.map(textWidth));
 }
 
-function halves(overview: OverviewTable): OverviewTable[] {
+function halves(overview: ShownTable): ShownTable[] {
   const middle = Math.ceil(overview.heads.length / 2);
   const all = [...overview.heads.keys()];
   return [all.slice(0, middle), all.slice(middle)].map((indices) => withColumns(overview, indices));
 }
 
 /** Returns a bar for each row, or an empty list if the table has no bars at this width. */
-function barsOf(overview: OverviewTable, columns: number): string[] {
+function barsOf(overview: ShownTable, columns: number): string[] {
   const room = roomBesideValues(overview, columns);
   const width = Math.min(MAX_BAR, room - maxWidth(namesOf(overview, room)) - GAP.length);
   if (width < MIN_BAR || isSplit(overview, room)) return [];

@@ -1,30 +1,25 @@
 /** The tables of a lab's default screen. They have a title that says what was measured, and at most two lines of notes. */
+
 import { wrapWidth } from '../../io/text-width.ts';
-import {
-  barScale,
-  captionWithNotes,
-  type OverviewTable,
-  withColumns,
-  withScreenWords,
-} from '../../results/values/overview-table.ts';
+import { barScale, captionWithNotes, withColumns, withScreenWords } from '../../results/values/overview-table.ts';
+import { hasMissingValues, MISSING_NOTE, type ShownTable } from '../../results/values/shown-table.ts';
 
 /** Notes are chosen for this width, so that every terminal shows the same facts. */
 const NOTE_COLUMNS = 80;
 const MAX_NOTE_LINES = 2;
 
 const LOG_SCALE_NOTE = 'The bars have a logarithmic scale.';
-const MISSING_VALUE = '–';
-const MISSING_VALUE_NOTE = 'A dash means that there is no measurement.';
 
 export interface ScreenTable {
-  readonly table: OverviewTable;
+  readonly table: ShownTable;
   readonly notes: readonly string[];
 }
 
 /** A note stands only below the first table that needs it. What does not fit is left to the report and to `--verbose`. */
-export function screenTables(tables: readonly OverviewTable[]): ScreenTable[] {
+export function screenTables(tables: readonly ShownTable[]): ScreenTable[] {
   const stated = new Set<string>();
-  return tables.map(withoutSimulatedColumns).map((table) => {
+  return tables.map(withoutSimulatedColumns).map((whole) => {
+    const table = { ...whole, rows: whole.rows.filter(({ isInReportOnly }) => !isInReportOnly) };
     // Files before `lab-result` 1.14 have only the report's texts.
     if (table.onScreen === undefined) return { table, notes: [captionWithNotes(table)] };
     const candidates = [...table.onScreen.notes, ...layoutNotes(table)];
@@ -40,15 +35,14 @@ export function noteParagraphs(notes: readonly string[]): readonly string[] {
 }
 
 /** A table that is simulated throughout keeps its columns, because its title says so. */
-function withoutSimulatedColumns(table: OverviewTable): OverviewTable {
+function withoutSimulatedColumns(table: ShownTable): ShownTable {
   const measured = [...table.columns.keys()].filter((at) => !table.columns[at].isSimulated);
   return measured.length === 0 || measured.length === table.columns.length ? table : withColumns(table, measured);
 }
 
-function layoutNotes(table: OverviewTable): string[] {
+function layoutNotes(table: ShownTable): string[] {
   const isLogarithmic = table.bars !== 'none' && barScale(table).isLogarithmic;
-  const hasGaps = table.rows.some(({ values }) => values.includes(MISSING_VALUE));
-  return [...(isLogarithmic ? [LOG_SCALE_NOTE] : []), ...(hasGaps ? [MISSING_VALUE_NOTE] : [])];
+  return [...(isLogarithmic ? [LOG_SCALE_NOTE] : []), ...(hasMissingValues(table) ? [MISSING_NOTE] : [])];
 }
 
 /** The first note is the most important, so it stays even if a lab has made it too long. */
