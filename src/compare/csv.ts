@@ -2,36 +2,45 @@
 
 import { placementMarks } from '../results/caveats/placement-doubts.ts';
 import { CELL_HEADER, cellLine, csvLine, paramsText } from '../results/format/csv.ts';
+import type { LabResult } from '../results/format/schema.ts';
 import { withAllTrials } from '../results/values/distances.ts';
 import { resamplingOf } from '../results/values/resampling.ts';
 import { trialValue } from '../results/values/value.ts';
 import { figuresOf } from './collect/figures.ts';
-import type { LoadedRun } from './read-sides.ts';
+import type { Side } from './read-sides.ts';
+
+/** Returns each run with the name of its side. */
+function namedRuns(sides: readonly Side[], names: readonly string[]): { record: LabResult; name: string }[] {
+  return sides.flatMap(({ runs }, at) => runs.map(({ record }) => ({ record, name: names[at] })));
+}
 
 /** A line for each cell and section of each run. */
-export function* cellTable(runs: readonly LoadedRun[]): Generator<string> {
-  yield CELL_HEADER;
-  for (const { record } of runs) {
+export function* cellTable(sides: readonly Side[], names: readonly string[]): Generator<string> {
+  yield withLastValue(CELL_HEADER, 'name');
+  for (const { record, name } of namedRuns(sides, names)) {
     const cells = new Map(record.cells.map((cell) => [cell.id, cell]));
     for (const section of record.sections) {
       const baseline = cells.get(section.baseline ?? '') ?? null;
-      for (const id of section.cells) {
-        const cell = cells.get(id);
-        if (cell) yield cellLine(figuresOf(cell, baseline, resamplingOf(record)), { section }, record);
-      }
+      for (const cell of section.cells.flatMap((id) => cells.get(id) ?? []))
+        yield withLastValue(cellLine(figuresOf(cell, baseline, resamplingOf(record)), { section }, record), name);
     }
   }
+}
+
+function withLastValue(line: string, value: string): string {
+  return `${line.slice(0, -1)},${csvLine([value])}`;
 }
 
 const TRIAL_COLUMNS = [
   ...['run', 'series', 'machine', 'profile', 'lab', 'cell', 'scenario', 'subject', 'backend', 'threads', 'placement'],
   ...['params', 'block', 'trial', 'value', 'unit', 'ops', 'duration_ns', 'overlap', 'control_ns', 'placement_warnings'],
+  'name',
 ];
 
 /** A line for each trial of each run, in measured order. */
-export function* trialTable(runs: readonly LoadedRun[]): Generator<string> {
+export function* trialTable(sides: readonly Side[], names: readonly string[]): Generator<string> {
   yield csvLine(TRIAL_COLUMNS);
-  for (const { record } of runs)
+  for (const { record, name } of namedRuns(sides, names))
     for (const cell of withAllTrials(record).cells) {
       const { runId, seriesId, machine, lab } = record;
       const { id, scenario, subject, backend, threads, placement, metric } = cell;
@@ -41,7 +50,7 @@ export function* trialTable(runs: readonly LoadedRun[]): Generator<string> {
       for (const trial of cell.trials) {
         const { block, i, ops, durationNs, overlap, controlNs } = trial;
         const measured = [block, i, trialValue(cell, trial), metric.unit, ops, durationNs, overlap, controlNs];
-        yield csvLine([...origin, ...about, ...measured, marks]);
+        yield csvLine([...origin, ...about, ...measured, marks, name]);
       }
     }
 }

@@ -71,16 +71,8 @@ export const FINDINGS = {
 
 export type FindingKind = keyof typeof FINDINGS;
 
-/** These limit what the gate covers, but suggest no slowdown. Alone, they stop only a strict gate. */
-export const WARNINGS: ReadonlySet<FindingKind> = new Set([
-  'skipped',
-  'interrupted',
-  'missing',
-  'failedBefore',
-  'setup',
-  'method',
-  'scenario',
-]);
+/** Despite these, every case was compared. Alone, they stop only a strict gate. */
+export const WARNINGS: ReadonlySet<FindingKind> = new Set(['interrupted', 'method', 'scenario']);
 
 const HEADLINES: Readonly<Record<Gate['outcome'], string>> = {
   passed: `Gate passed: every case of the baseline was compared, none is clearly slower, and a ${EXCLUDED_SLOWDOWN}x slowdown is ruled out for each.`,
@@ -91,7 +83,7 @@ const HEADLINES: Readonly<Record<Gate['outcome'], string>> = {
 
 export function gateHeadline({ outcome, warnings = [] }: Gate): string {
   if (warnings.length === 0) return HEADLINES[outcome];
-  return `Gate passed with warnings: no compared case is clearly slower, and a ${EXCLUDED_SLOWDOWN}x slowdown is ruled out for each. With --strict, the gate would be inconclusive.`;
+  return `Gate passed with warnings: no case is clearly slower, and a ${EXCLUDED_SLOWDOWN}x slowdown is ruled out for each. With --strict, the gate would be inconclusive.`;
 }
 
 /** Why the gate did not pass, or what it warns of. */

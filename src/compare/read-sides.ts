@@ -24,6 +24,8 @@ export interface LoadedRun<Run extends AnyRun = LabResult> {
 export interface Side<Run extends AnyRun = LabResult> {
   /** What the user typed. */
   readonly from: string;
+  /** From `--names`. */
+  readonly givenName?: string;
   /** Oldest first. */
   readonly runs: readonly LoadedRun<Run>[];
 }

@@ -4,7 +4,7 @@ import { whyBelowLimit } from '../results/caveats/limits.ts';
 import { hasOfferedLoad } from '../results/caveats/saturation.ts';
 import { typicalP99 } from '../results/caveats/tail.ts';
 import type { Cell, LabResult, Trial } from '../results/format/schema.ts';
-import { acrossRuns } from '../results/values/case-value.ts';
+import { acrossRuns, countingRuns } from '../results/values/case-value.ts';
 import { compareCells } from '../results/values/compare-cells.ts';
 import { withAllTrials } from '../results/values/distances.ts';
 import { costBounds, isPositive } from '../results/values/series.ts';
@@ -22,7 +22,7 @@ import type { FigureWithin } from './schema.ts';
 export interface Sample {
   /** Those with a score; none if a check failed in one of them: wrong results have no speed. */
   readonly runs: readonly Run[];
-  /** The value of each of them that has trials at the compared distance between the CPUs. */
+  /** The value of each of them that has enough trials at the compared distance between the CPUs. */
   readonly values: readonly number[];
   readonly trials: number;
   /** Why a run has no score, a failed check first; `null` if all have one. */
@@ -58,10 +58,14 @@ export function rankedTime(occurrences: readonly Occurrence[]): FigureWithin | n
   return exclusionIn(occurrences) ? null : costsOf(occurrences, false).figure;
 }
 
-/** Of an open loop. */
-export function p99Of(occurrences: readonly Occurrence[]): number | undefined {
-  const p99s = occurrences.flatMap(({ cell }) => (hasOfferedLoad(cell) ? typicalP99(cell) : null) ?? []);
-  return p99s.length === 0 ? undefined : median(p99s);
+/** Returns the p99 of an open loop. It merges the same runs in the same way as the median, so that it stays above that. */
+export function p99Of(occurrences: readonly Occurrence[], { estimate: medianNs }: FigureWithin): number | undefined {
+  const runs = countingRuns(occurrences.filter(hasScore));
+  const p99s = runs.flatMap(({ cell }) => (hasOfferedLoad(cell) ? typicalP99(cell) : null) ?? []);
+  if (p99s.length === 0 || p99s.length < runs.length) return undefined;
+  const { estimate } = acrossRuns(p99s.map((ns) => ({ estimate: ns, low: null, high: null })));
+  // Stalls in almost half of a run's trials raise its trimmed mean, but not the p99 of its median trial.
+  return estimate >= medianNs ? estimate : undefined;
 }
 
 /**
@@ -123,8 +127,7 @@ function sampleOf(occurrences: readonly Occurrence[], measure: (one: Occurrence)
   const failures = [...wrong, ...occurrences].flatMap(({ cell }) => whyNoScore(cell) ?? []);
   const scored = wrong.length > 0 ? [] : occurrences.filter(hasScore);
   const measured = scored.map((run) => ({ ...run, ...measure(run) })).filter(({ blocks }) => blocks.length > 0);
-  const atDistance = measured.filter(({ cell }) => cell.selection?.blocks !== 'none');
-  const values = (atDistance.length > 0 ? atDistance : measured).map(valueIn);
+  const values = countingRuns(measured).map(valueIn);
   const figure = values.length > 0 ? acrossRuns(values) : null;
   // The uncertainty of a simulation is the model's error.
   const isSimulated = scored.some(({ cell }) => cell.simulated);

@@ -184,7 +184,7 @@ function under(conditions: Partial<LabResult['environment']>, runs: readonly Lab
   return runs.map((run) => ({ ...run, environment: { ...run.environment, ...conditions } }));
 }
 
-test('turbo, Low Power Mode and mitigations=off are named, but not the mitigations that a CPU needs', async () => {
+test('turbo and Low Power Mode get a notice, and vulnerabilities are only listed among the properties', async () => {
   const affected = (label: string, vulnerabilities: Record<string, string>): LabResult[] => {
     const run = runOn({ label, cpus: 2, contended: [2] });
     return [{ ...run, machine: { ...run.machine, cpu: { ...run.machine.cpu, vulnerabilities } } }];
@@ -192,10 +192,12 @@ test('turbo, Low Power Mode and mitigations=off are named, but not the mitigatio
   const l1tf = 'Mitigation: PTE Inversion; VMX: vulnerable';
   const safe = under({ turbo: true }, affected('a', { l1tf, meltdown: 'Mitigation: PTI' }));
   const unsafe = under({ turbo: false, lowPowerMode: true }, affected('b', { l1tf, meltdown: 'Vulnerable' }));
-  const text = caveats(await compare(safe, unsafe)).join(' ');
-  expect(text).toContain('vulnerabilities are none for a, but meltdown for b. Turbo mode is on for a, but off for b.');
+  const comparison = await compare(safe, unsafe);
+  const text = caveats(comparison).join(' ');
+  expect(text).toContain('Turbo mode is on for a, but off for b.');
   expect(text).toContain('b ran in Low Power Mode');
-  expect(caveats(await compare(safe, affected('c', {}))).join(' ')).not.toMatch(/mitigat/i);
+  expect(text).not.toMatch(/meltdown/);
+  expect(comparison.facts).toContainEqual({ name: 'Unmitigated vulnerabilities', values: ['none', 'meltdown'] });
 });
 
 test('the screen says why four runs do not decide a 2x slowdown', async () => {

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { isOneHost, machineNames } from '../../src/compare/machines.ts';
+import { isOneHost } from '../../src/compare/machines.ts';
 import { isMatrixFile } from '../../src/compare/matrices/matrices.ts';
 import { withVerdict } from '../../src/compare/mean-words.ts';
 import { readNamed, readSides } from '../../src/compare/read-sides.ts';
@@ -43,20 +43,6 @@ describe('different processors', () => {
   test('do not include an Arm core that an earlier release named differently', () => {
     const arm = (model: string) => withModel('', { cpu: { ...sample.machine.cpu, vendor: '0x41', model } });
     expect(isOneHost([arm('Arm Cortex-A55'), arm('Arm Cortex-A55 + Cortex-A76')])).toBe(true);
-  });
-
-  test('with equal names are named by what differs', () => {
-    const namesOf = (...machines: Machine[]) => machineNames(machines.map((machine) => ({ machine, origin: '' })));
-    const xeon = (clock: string, l3MB: number) =>
-      withModel(`Xeon CPU @ ${clock}`, { topology: { ...sample.machine.topology, l3MB } });
-    expect(namesOf(xeon('2.00GHz', 32), xeon('2.20GHz', 32), xeon('2.20GHz', 55))).toEqual([
-      'Xeon (2.00GHz)',
-      'Xeon (2.20GHz, 32 MiB L3)',
-      'Xeon (2.20GHz, 55 MiB L3)',
-    ]);
-    expect(namesOf(...models.map((model) => withModel(model, { label: 'ci' })))).toEqual(
-      models.map((model) => `ci (${model})`),
-    );
   });
 });
 
@@ -109,7 +95,7 @@ test('one lab’s comparison has the round trips, and no other basic cost', asyn
     return sideOf([{ ...runs[0].record, controls, pauseNs: { js: controlNs / 6, wasm: 116 } }]);
   });
   const screen = (await shownComparison(sides)).screen().join('\n');
-  expect(screen).toMatch(/round trip 90 ns.*\(300 ns\)/s);
+  expect(screen).toMatch(/round trip 90 ns.*300 ns\)/s);
   expect(screen).not.toMatch(/pause in|atomic add/);
 });
 

@@ -34,13 +34,19 @@ test.for<[what: string, change: Change, usual: string, strict: string]>([
   ['no change', {}, 'passed', 'passed'],
   ['a faster case', { mcsNs: always(50) }, 'passed', 'passed'],
   ['a slower case', { mcsNs: always(200) }, 'slower', 'slower'],
-  ['a missing case', { counts: [4] }, 'passed', 'undecided'],
+  ['a missing case', { counts: [4] }, 'undecided', 'undecided'],
   ['a slower case beside a missing one', { counts: [4], mcsNs: always(200) }, 'slower', 'slower'],
   ['a case that is very slow in two runs', { mcsNs: [100, 1000, 100, 1000, 100] }, 'undecided', 'undecided'],
   ['a single run', { mcsNs: [100] }, 'undecided', 'undecided'],
   ['a wrong result', { mcs: { checks: { invariantsHeld: false, details: ['It lost one.'] } } }, 'failed', 'failed'],
 ])('%s, without and with --strict', ([, change, ...outcomes]) => {
   expect(outcomesOf(change)).toEqual(outcomes);
+});
+
+test('a file that could not be read makes the gate inconclusive, since it may have held a whole lab', () => {
+  const sides = [baseline, sideWith({})];
+  const comparison = compareSides(sides, { reference: null, isSameMachine: false });
+  expect(gateOf(sides, comparison, ['before/locks.json: Expected JSON.']).outcome).toBe('undecided');
 });
 
 test('with --reference, a case fails if it falls behind the reference, and passes if it gains on it', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { casesOf } from '../../src/compare/cases.ts';
-import { machineIdentity, machineNames } from '../../src/compare/machines.ts';
+import { machineIdentity } from '../../src/compare/machines.ts';
 import { matchSides } from '../../src/compare/match-cells.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { withPlans } from '../results/sample.ts';
@@ -82,30 +82,4 @@ test('a machine is known by id and label; without both, by where its runs came f
   expect(count(['a', 'one', ''], ['a', 'two', ''])).toBe(2);
   expect(count([null, 'mac', 'x'], [null, 'mac', 'y'])).toBe(1);
   expect(count([null, null, 'ann'], [null, null, 'ann'], [null, null, 'bob'])).toBe(2);
-});
-
-test('machines are named by label, else by CPU model, and namesakes by what tells them apart', () => {
-  const named = (label: string | null, model: string, modelId = 1, origin = '') => ({
-    machine: { ...machine, label, cpu: { ...machine.cpu, model, family: 25, modelId } },
-    origin,
-  });
-  expect(
-    machineNames([
-      named('laptop', 'Apple M2'),
-      named(null, 'Intel(R) Xeon(R) CPU E5-2695 v4 @ 2.10GHz'),
-      named(null, 'Simulated: two-socket Xeon E5 v4, 44 cores'),
-      named(null, 'AMD EPYC', 1),
-      named(null, 'AMD EPYC', 17),
-      named(null, 'Apple M2', 1, 'ann'),
-      named(null, 'Apple M2', 1, 'bob'),
-    ]),
-  ).toEqual([
-    'laptop',
-    'Intel Xeon E5-2695 v4',
-    'Simulated two-socket Xeon E5 v4',
-    'AMD EPYC (model 1)',
-    'AMD EPYC (model 17)',
-    'Apple M2 (ann)',
-    'Apple M2 (bob)',
-  ]);
 });

@@ -88,7 +88,9 @@ describe('a comparison of machines', () => {
     const { screen, markdown, page } = await onMachines(rings(6, CACHED), other);
     const texts = [screen(200).join('\n'), markdown().split('|')[0], page().replaceAll(/<[^>]*>/g, ' ')];
     for (const text of texts)
-      expect(text).toMatch(/m0\W+core-to-core round trip 60 ns.*m1\W+(core-to-core round trip )?450 ns/s);
+      expect(text).toMatch(
+        /m0\W+(GenuineIntel, )?core-to-core round trip 60 ns.*m1\W+(GenuineIntel, )?(core-to-core round trip )?450 ns/s,
+      );
   });
 });
 

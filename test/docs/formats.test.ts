@@ -24,7 +24,7 @@ function namesIn(heading: string): string[] {
 
 const { costs, system, ...profile } = machineProfile.shape;
 const nested = (name: string, { shape }: z.ZodObject) => Object.keys(shape).map((key) => `${name}.${key}`);
-const [cases, trials] = [cellTable([]), trialTable([])].map(([header]) => header.trim().split(','));
+const [cases, trials] = [cellTable([], []), trialTable([], [])].map(([header]) => header.trim().split(','));
 
 test.each([
   ['The run', Object.keys(labResult.shape)],

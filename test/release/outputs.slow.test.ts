@@ -54,13 +54,14 @@ describe('a script that uses the results of 0.2.0', () => {
     return folder;
   }
 
-  function expectWarning(before: string, after: string, reason: string): void {
-    const gate = ['compare', before, after, '--fail-on', 'regression', '--out', temporaryFolder()];
-    expect(npmRun(PROJECT, gate).replaceAll(/\s+/g, ' ')).toMatch(new RegExp(`Gate passed with warnings.*${reason}`));
-    npmRun(PROJECT, [...gate, '--strict'], { exitCode: 5 });
+  /** The changelog has an upgrade step for this: until 0.16.0, the gate passed without `--strict`. */
+  function expectInconclusive(before: string, after: string, item: RegExp): void {
+    const gate = ['compare', before, after, '--fail-on', 'regression', '--json', '--out', temporaryFolder()];
+    const { findings } = JSON.parse(npmRun(PROJECT, gate, { exitCode: 5 })).gate;
+    expect(findings[0].items).toContainEqual(expect.stringMatching(item));
   }
 
-  test('passes the gate with a candidate that measured fewer algorithms', () => {
+  test('learns from the gate that a candidate measured fewer algorithms', () => {
     const fewer = folderWith(filesOf('0.2.0', 'series/candidate'), ({ cells, sections }) => {
       const kept = cells.filter(({ subject }) => subject === 'fetch-add');
       const ids = kept.map(({ id }) => id);
@@ -68,14 +69,14 @@ describe('a script that uses the results of 0.2.0', () => {
       const conclusions = { answers: [], advice: [], claims: [], highlight: undefined };
       return { ...conclusions, cells: kept, sections: narrowed.map((one) => ({ ...one, baseline: ids[0] })) };
     });
-    expectWarning(baseline, fewer, 'not compared: - \\S*per-thread');
+    expectInconclusive(baseline, fewer, /per-thread/);
   });
 
-  test('passes the gate with a baseline folder that has another lab too', () => {
+  test('learns from the gate that the baseline has another lab too', () => {
     const machine = JSON.parse(readRecorded(filesOf('0.2.0', 'series/baseline')[0])).machine;
     const wider = folderWith([pathOf('0.2.0', 'results/locks.json.gz')], () => ({ machine }));
     cpSync(baseline, wider, { recursive: true });
-    expectWarning(wider, candidate, 'the whole lab locks');
+    expectInconclusive(wider, candidate, /the whole lab locks/);
   });
 
   test('gets the tables of a folder whose labs have different labels', () => {

@@ -1,6 +1,6 @@
 /** `compare --with`, and what `compare` offers to someone with one machine. */
 
-import { machineNames } from '../../compare/machines.ts';
+import { machineName } from '../../compare/machines.ts';
 import type { Side, StoredSide } from '../../compare/read-sides.ts';
 import { referenceNames, referenceSide } from '../../compare/reference-runs.ts';
 import { commandLine } from '../../io/command-line.ts';
@@ -54,7 +54,7 @@ export function offerReferences(output: TextOutput, side: Side): void {
   paragraph(output, 'To compare with a reference machine that comes with crosscore, run one of these:', 'bold');
   for (const reference of offered) {
     const [{ machine }] = reference.runs.map(({ record }) => record);
-    const [name] = machineNames([{ machine, origin: '' }]);
+    const name = machineName(machine);
     output.line();
     paragraph(output, `${name}, ${counted(machine.topology.cpus, 'CPU')}: ${[...labsOf([reference])].join(', ')}`);
     output.line(printable(`  ${commandLine('compare', `${shellWord(side.from)} --with ${reference.from}`)}`));

@@ -6,7 +6,7 @@ import { rankedFigure } from '../case-text.ts';
 import { keyOf } from '../cases.ts';
 import { sidesAtCommonDistance } from '../distances.ts';
 import { changedConditions } from '../machine-facts.ts';
-import { machineNames } from '../machines.ts';
+import { sideTitles } from '../names.ts';
 import { differInScenario } from '../other-code.ts';
 import type { LoadedRun, Side } from '../read-sides.ts';
 import { type CaseTime, caseTimes } from './case-times.ts';
@@ -37,9 +37,7 @@ export interface Trend {
 
 /** @param machines - a side for each. */
 export function trendOf(machines: readonly Side<AnyRun>[]): Trend {
-  const names = machineNames(
-    machines.map(({ runs }) => ({ machine: { ...runs[0].record.machine, label: null }, origin: '' })),
-  );
+  const names = sideTitles(machines, false);
   const steps = machines
     .flatMap(({ runs }, machine) =>
       sidesAtCommonDistance(stepsOf(runs).map((own) => ({ from: '', runs: own }))).map((step) => ({

@@ -17,7 +17,8 @@ import { reorderedOf, type SeenOutcome } from '../../results/values/outcomes.ts'
 import { resamplingOf } from '../../results/values/resampling.ts';
 import { type Case, casesOf, cpuUseOf, type Occurrence } from '../cases.ts';
 import { functionSplitter } from '../function-cases.ts';
-import { machineNames } from '../machines.ts';
+import { machineName } from '../machines.ts';
+import { distinctNames } from '../names.ts';
 import { POWER_LIMITS } from '../power-limits.ts';
 import { type CellFigures, figuresOf } from './figures.ts';
 import { chosenName, type Origin } from './origin.ts';
@@ -183,7 +184,10 @@ export class Collection {
       for (const key of keys.slice(1)) this.#merge(key, keys[0]);
     }
     const machines = [...this.machines.values()];
-    const names = machineNames(machines.map(({ machine, files: [origin] }) => ({ machine, origin })));
+    const names = distinctNames(
+      machines.map(({ machine }) => machineName(machine)),
+      machines.map(({ files: [path], records }) => ({ path, records })),
+    );
     for (const [at, machine] of machines.entries()) machine.name = names[at];
   }
 

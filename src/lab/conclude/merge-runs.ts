@@ -7,6 +7,7 @@ import * as hdr from 'hdr-histogram-js';
 import { isMisplaced } from '../../results/caveats/placement-doubts.ts';
 import type { AnyRun, Cell, LabResult } from '../../results/format/schema.ts';
 import type { SeriesTrial } from '../../results/format/series-trial.ts';
+import { countingRuns } from '../../results/values/case-value.ts';
 import { atCommonDistance, reportedRoundTrips, sharesOf } from '../../results/values/distances.ts';
 
 /** @param stored - at least one. Cells that an interrupted run has not reached are merged from the others. */
@@ -37,15 +38,20 @@ export function mergeRuns(stored: readonly AnyRun[]): LabResult {
   };
 }
 
-/** Leaves out the runs that have no trial of the case at the common distance. */
+/** Leaves out the runs that have too few trials of the case at the common distance. A failure counts in any run. */
 function mergeAtDistance(ofRuns: readonly (Cell | null)[]): Cell {
   const cells = ofRuns.filter((cell) => cell !== null);
-  const whole = mergeCell(ofRuns);
-  if (cells.every(({ selection }) => selection?.roundTripsNs === undefined)) return whole;
+  const counting = new Set(countingRuns(cells.map((cell) => ({ cell }))).map(({ cell }) => cell));
+  const merged = mergeCell(ofRuns.map((cell) => (cell && (counting.has(cell) || hasFailed(cell)) ? cell : null)));
+  if (cells.every(({ selection }) => selection?.roundTripsNs === undefined)) return merged;
   const { enough, few } = Object.groupBy(cells, ({ selection }) => selection?.blocks ?? 'enough');
-  if (!enough && !few) return { ...whole, selection: { stored: whole, blocks: 'none' } };
-  const merged = mergeCell(ofRuns.map((cell) => (cell?.selection?.blocks === 'none' ? null : cell)));
-  return { ...merged, selection: { stored: whole, blocks: enough ? 'enough' : 'few' } };
+  const stored = mergeCell(ofRuns);
+  if (!enough && !few) return { ...stored, selection: { stored, blocks: 'none' } };
+  return { ...merged, selection: { stored, blocks: enough ? 'enough' : 'few' } };
+}
+
+function hasFailed({ error, checks }: Cell): boolean {
+  return error !== undefined || !checks.invariantsHeld;
 }
 
 function mergeCell(ofRuns: readonly (Cell | null)[]): Cell {

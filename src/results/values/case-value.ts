@@ -2,7 +2,7 @@
  * The value of a case with its confidence interval: in one run, and across runs. Every command takes them from here, so
  * that the same runs give the same value everywhere.
  */
-import { MIN_BLOCKS_AT_DISTANCE } from '../../stats/distances.ts';
+import { countBlocks, MIN_BLOCKS_AT_DISTANCE } from '../../stats/distances.ts';
 import { median } from '../../stats/median.ts';
 import { type IntervalOptions, typicalValue } from '../../stats/paired-blocks.ts';
 import { geometricMean } from '../../stats/welch.ts';
@@ -27,6 +27,16 @@ export interface Value {
  */
 export function acrossRuns(runs: readonly Value[]): Value {
   return runs.length === 1 ? runs[0] : geometricMean(runs.map(({ estimate }) => estimate));
+}
+
+/**
+ * Returns the runs of a case that count for its value across runs. With only one or two blocks, a single disturbed trial
+ * would decide a run's value, so such a run counts only if no run has more.
+ */
+export function countingRuns<Run extends { readonly cell: Cell }>(runs: readonly Run[]): Run[] {
+  const blocksOf = ({ cell }: Run): number => (cell.selection?.blocks === 'none' ? 0 : countBlocks(cell.trials));
+  const needed = Math.min(MIN_BLOCKS_AT_DISTANCE, Math.max(...runs.map(blocksOf)));
+  return runs.filter((run) => blocksOf(run) >= needed);
 }
 
 /** In the unit of the metric, for a cell with a score: that of a run, or of a merged series. */

@@ -76,7 +76,7 @@ test('exit codes tell regressions, missing verdicts and files that cannot be com
   const failOn = ['--fail-on', 'regression'];
   const ends = callAll([
     ['compare', old, slow, ...failOn],
-    ['compare', slow, old, ...failOn, '--strict'],
+    ['compare', slow, old, ...failOn],
     ['compare', old, single, ...failOn],
     ['compare', old, other, ...failOn],
     ['compare', old, other],

@@ -1,0 +1,70 @@
+/** The one name that a machine or a version has on the screen, on the page and in every file. */
+
+import type { AnyRun } from '../results/format/schema.ts';
+import { SUITE_FOLDER } from '../results/format/suite-result.ts';
+import { machineName } from './machines.ts';
+import type { Side } from './read-sides.ts';
+
+const EXTENSION = /\.(?:json|json\.gz|zip|tar|tgz|tar\.gz)$/i;
+/** Where crosscore stores its results, unless it is told otherwise. */
+const USUAL_FOLDERS = ['reports', SUITE_FOLDER];
+
+/** Some runs, and the file or folder that they came from. */
+interface Origin {
+  readonly path: string;
+  readonly records: readonly AnyRun[];
+}
+
+/** Returns a distinct name for each side. Runs of one machine are named by their labels only if each side has its own. */
+export function sideTitles(sides: readonly Side<AnyRun>[], isOneMachine: boolean): string[] {
+  if (sides.every(({ givenName }) => givenName !== undefined)) return sides.map(({ givenName }) => String(givenName));
+  const machines = sides.map(({ runs }) => {
+    const { machine } = runs[0].record;
+    return runs.every(({ record }) => record.machine.label === machine.label) ? machine : { ...machine, label: null };
+  });
+  const origins = sides.map(({ from, runs }) => ({
+    // One folder may hold the runs of several machines.
+    path: sides.filter((other) => other.from === from).length > 1 ? runs[0].path : from,
+    records: runs.map(({ record }) => record),
+  }));
+  const isLabelled = new Set(machines.flatMap(({ label }) => label ?? [])).size === sides.length;
+  return distinctNames(isOneMachine && !isLabelled ? sides.map(() => 'run') : machines.map(machineName), origins);
+}
+
+/** Replaces equal names by those of their files or folders. Names that are still equal get a number. */
+export function distinctNames(names: readonly string[], origins: readonly Origin[]): string[] {
+  const renamed = [...names];
+  for (const namesakes of Map.groupBy(names.keys(), (at) => names[at]).values()) {
+    if (namesakes.length === 1) continue;
+    const byOrigin = originNames(namesakes.map((at) => origins[at]));
+    for (const [nth, at] of namesakes.entries()) renamed[at] = byOrigin[nth] ?? names[at];
+  }
+  for (const namesakes of Map.groupBy(names.keys(), (at) => renamed[at]).values())
+    if (namesakes.length > 1) for (const [nth, at] of namesakes.entries()) renamed[at] += ` ${nth + 1}`;
+  return renamed;
+}
+
+/** Returns the part of each path that tells it from the others. One part cannot show a user's folders on a published page. */
+function originNames(origins: readonly Origin[]): (string | undefined)[] {
+  const paths = origins.map(({ path }) => partsOf(path));
+  const records = origins.flatMap((origin) => origin.records);
+  const runIds = new Set(records.map(({ runId }) => runId));
+  // The names that crosscore gives to files and folders say nothing about a machine.
+  const ownNames = new Set([...USUAL_FOLDERS, ...runIds, ...records.map(({ lab }) => lab.name)]);
+  const isTelling = (part: string | undefined): boolean =>
+    part !== undefined && !ownNames.has(part) && !paths.every((parts) => parts.includes(part));
+  const depths = Array.from({ length: Math.max(...paths.map(({ length }) => length)) }, (_, depth) => depth);
+  const candidates = [
+    ...depths.map((depth) => paths.map((parts) => parts.at(-1 - depth) ?? parts.at(0))),
+    paths.map((parts) => parts.findLast(isTelling)),
+  ];
+  const distinct = candidates.find((parts) => new Set(parts).size === parts.length && parts.every(isTelling));
+  if (distinct !== undefined) return distinct;
+  const files = paths.map((parts) => parts.at(-1));
+  return files.map((file) => (runIds.has(file ?? '') || files.every((other) => other === file) ? undefined : file));
+}
+
+function partsOf(path: string): string[] {
+  const parts = path.replace(EXTENSION, '').split(/[/\\]/);
+  return parts.filter((part) => !['', '.', '..'].includes(part));
+}

@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest';
+import { compareSides } from '../../src/compare/compare.ts';
+import { cellTable, trialTable } from '../../src/compare/csv.ts';
+import { sideTitles } from '../../src/compare/names.ts';
+import type { Side } from '../../src/compare/read-sides.ts';
+import { screenTitle } from '../../src/compare/words.ts';
+import { seriesRun } from './series.ts';
+
+const sample = seriesRun({ name: 'sample', runs: 1 }, 0);
+let sidesMade = 0;
+
+/** `ID` in the path stands for the run's id. */
+function side(from: string, model: string = 'AMD EPYC', label: string | null = null, family: number = 25): Side {
+  const runId = `01RUN${sidesMade++}`;
+  const machine = { ...sample.machine, id: runId, label, cpu: { ...sample.machine.cpu, model, family } };
+  const path = from.replace('ID', runId);
+  return { from: path, runs: [{ path, sha256: '', record: { ...sample, runId, machine } }] };
+}
+
+test('a machine is named by its label, or else by its CPU', () => {
+  const sides = [
+    side('a.json', 'Apple M2', 'laptop'),
+    side('b.json', 'Intel(R) Xeon(R) CPU E5-2695 v4 @ 2.10GHz'),
+    side('c.json', 'Simulated: two-socket Xeon E5 v4, 44 cores'),
+  ];
+  expect(sideTitles(sides, false)).toEqual(['laptop', 'Intel Xeon E5-2695 v4', 'Simulated two-socket Xeon E5 v4']);
+});
+
+test.for([
+  ['old.json new.json.gz', 'old,new'],
+  ['/home/ann/zen3/ringbuf.json /home/ann/zen5/ringbuf-far.json', 'zen3,zen5'],
+  ['zen3/reports/ringbuf/ID.json zen5/suite.json.gz', 'zen3,zen5'],
+  ['zen3\\ringbuf.json zen5\\ringbuf.json', 'zen3,zen5'],
+  ['mine/ringbuf.json epyc-kvm-2c', 'mine,epyc-kvm-2c'],
+  ['reports/ringbuf/ID.json epyc-kvm-2c', 'AMD EPYC,epyc-kvm-2c'],
+  ['/home/ann/ringbuf.json /home/ann/new.json', 'ringbuf,new'],
+  ['reports/ringbuf/ID.json reports/ringbuf/ID.json', 'AMD EPYC 1,AMD EPYC 2'],
+])('equal CPUs in %s are called %s', ([paths, names]) => {
+  const sides = paths.split(' ').map((path) => side(path));
+  expect(sideTitles(sides, false).join()).toBe(names);
+});
+
+test('the machines of one folder are named by their own folders, and only if their names are equal', () => {
+  const sides = [side('class/ann/ID.json'), side('class/bob/ID.json'), side('class/eve/ID.json', 'Apple M2')];
+  const inFolder = sides.map((own) => ({ ...own, from: 'class' }));
+  expect(sideTitles(inFolder, false)).toEqual(['ann', 'bob', 'Apple M2']);
+});
+
+test('a given name replaces the label, and the title still tells two generations of a CPU apart', () => {
+  const sides = [side('a.json', 'AMD EPYC', 'ci', 25), side('b.json', 'AMD EPYC', 'ci', 26)];
+  const named = sides.map((own, at) => ({ ...own, givenName: ['rented', 'bought'][at] }));
+  const title = screenTitle(compareSides(named, { reference: null, isSameMachine: false }));
+  expect(title).toMatch(/rented \(AMD EPYC family 25.* bought \(AMD EPYC family 26/);
+});
+
+test.for([cellTable, trialTable])('each line of a CSV file ends with the name of its side', (table) => {
+  const lines = [...table([side('a.json'), side('b.json')], ['Zen 3', '=Zen 5'])];
+  expect([...new Set(lines.map((line) => line.trimEnd().split(',').at(-1)))]).toEqual(['name', 'Zen 3', "'=Zen 5"]);
+});
