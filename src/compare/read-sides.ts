@@ -3,11 +3,10 @@
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { parseJson } from '../io/json.ts';
-import { decodeText } from '../io/user-file.ts';
 import { shareable } from '../report/page/shareable.ts';
 import { NATIVE_SCHEMA_NAME } from '../results/format/native-result.ts';
 import { readResults } from '../results/format/read-result.ts';
-import { InvalidResult, readResultFile } from '../results/format/result-file.ts';
+import { InvalidResult, readResultFile, resultText } from '../results/format/result-file.ts';
 import type { AnyRun, LabResult, StoredRun } from '../results/format/schema.ts';
 import { handedIn } from './collect/handed-in.ts';
 import { readRun } from './collect/read-run.ts';
@@ -84,7 +83,7 @@ async function readRuns(path: string, typed: string, problems: string[]): Promis
 function whySkipped(path: string, content: Buffer): string[] {
   if (!/\.json(?:\.gz)?$/i.test(path)) return [];
   try {
-    if ((parseJson(decodeText(content)) as { schema?: unknown } | null)?.schema !== NATIVE_SCHEMA_NAME) return [];
+    if ((parseJson(resultText(content)) as { schema?: unknown } | null)?.schema !== NATIVE_SCHEMA_NAME) return [];
     return [`${path}: Expected the result of a lab, found one of npm run bench:native, which cannot be compared.`];
   } catch (error) {
     return [`${path}: Expected JSON, but the text does not parse: found ${(error as Error).message}.`];

@@ -1,9 +1,11 @@
 /** Loads the file that is graded, with the learner's own modules. */
+
 import { isUtf8 } from 'node:buffer';
 import { readFileSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { getLineInfo } from 'acorn';
+import { MAX_SOURCE_BYTES } from '../io/limits.ts';
 import { importedPath, PROJECT } from '../io/paths.mjs';
 import { decodeText, readUserFile, UnreadableFile } from '../io/user-file.ts';
 import { acceptEverydayCode } from '../kernel/dialect/everyday.ts';
@@ -99,7 +101,7 @@ function refuseOutsideDialect(path: string): void {
 
 function textOf(path: string): string {
   try {
-    return decodeText(readUserFile(path));
+    return decodeText(readUserFile(path, MAX_SOURCE_BYTES), { maxBytes: MAX_SOURCE_BYTES });
   } catch (error) {
     if (!(error instanceof UnreadableFile)) throw error;
     throw new FaultyFile(path, null, `expected a text, found ${error.message}: ${error.fix ?? 'correct it'}.`);

@@ -2,10 +2,8 @@
 import { constants, copyFileSync, lstatSync, readFileSync, statSync } from 'node:fs';
 import { basename, extname } from 'node:path';
 import { type FileFormat, isUnedited } from './file-formats.ts';
+import { MAX_DATA_BYTES } from './limits.ts';
 import { printable } from './printable.ts';
-
-/** No file with a checksum is larger, and JavaScript holds no text of twice this size. */
-const MAX_READ_BYTES = 256 * 2 ** 20;
 
 /** `unknown`: it may contain the user's work. `foreign`: it is certainly not from crosscore. */
 type Origin = 'none' | 'unedited' | 'unknown' | 'foreign';
@@ -16,14 +14,14 @@ export function originOf(path: string, format?: FileFormat): Origin {
   if (stats === undefined) return 'none';
   if (!stats.isFile()) return 'foreign';
   if (format === undefined) return 'unknown';
-  const bytes = stats.size > MAX_READ_BYTES ? Buffer.alloc(0) : readFileSync(path);
+  const bytes = stats.size > MAX_DATA_BYTES ? Buffer.alloc(0) : readFileSync(path);
   if (isUnedited(bytes, format)) return 'unedited';
   return format.mark === undefined || format.mark.test(bytes.toString('latin1')) ? 'unknown' : 'foreign';
 }
 
 export function haveSameContent(one: string, other: string): boolean {
   const { size } = statSync(one);
-  return size === statSync(other).size && size <= MAX_READ_BYTES && readFileSync(one).equals(readFileSync(other));
+  return size === statSync(other).size && size <= MAX_DATA_BYTES && readFileSync(one).equals(readFileSync(other));
 }
 
 /** Copies `NAME.EXT` to the first free `NAME-earlier-N.EXT`, and tells the user. */

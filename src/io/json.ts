@@ -1,12 +1,33 @@
 /** Parses JSON that users may have edited or damaged, and says where it is wrong. */
+import { countAboveLimit, MAX_JSON_CONTAINERS, MAX_JSON_DEPTH } from './limits.ts';
 import { UnreadableFile } from './user-file.ts';
 
-/** @throws UnreadableFile with the line and column of the first syntax error. */
+/** @throws UnreadableFile with the line and column of the first syntax error, or the limit that is passed. */
 export function parseJson(text: string): unknown {
+  requireWithinLimits(text);
   try {
     return JSON.parse(text);
   } catch (cause) {
     throw new UnreadableFile(syntaxError(text, (cause as Error).message), { cause });
+  }
+}
+
+/** Counts brackets outside strings, before `JSON.parse` would allocate a value for each. */
+function requireWithinLimits(text: string): void {
+  let depth = 0;
+  let containers = 0;
+  let isInString = false;
+  for (let at = 0; at < text.length; at++) {
+    const character = text[at];
+    if (character === '"') isInString = !isInString;
+    else if (character === '\\') at++;
+    else if (isInString) continue;
+    else if (character === ']' || character === '}') depth--;
+    else if (character === '[' || character === '{') {
+      if (++depth > MAX_JSON_DEPTH) throw new UnreadableFile(countAboveLimit(MAX_JSON_DEPTH, 'levels of nesting'));
+      if (++containers > MAX_JSON_CONTAINERS)
+        throw new UnreadableFile(countAboveLimit(MAX_JSON_CONTAINERS, 'objects and arrays'));
+    }
   }
 }
 

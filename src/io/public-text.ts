@@ -7,8 +7,8 @@ const HIDDEN = '***';
 const SECRET_NAME = String.raw`[\w.-]{0,40}?(?:pass(?:word|wd|phrase)?|pwd|secret|token|credentials?|(?:api|access|account|private|secret)[_-]?key|sig(?:nature)?)`;
 /** The group in each pattern is what stays. */
 const SECRETS = [
-  // The password of a URL may contain any character, so the match ends at the last @.
-  /(\w:\/\/)[^\s:/@]*:(?!\d+(?:[/?]|\s|$))\S+(?=@)/g,
+  // The password of a URL may contain any character, so the match ends at the last @, or where the text was cut.
+  /(\w:\/\/)[^\s:/@]*:(?!\d+(?:[/?]|\s|$))\S+(?=@|…)/g,
   /(\w:\/\/)[^\s:/@]+(?=@)/g,
   /(\b(?:Bearer|Basic) )(?=[a-z]*[^a-z\s])[\w.~+/=-]{8,}/g,
   new RegExp(String.raw`(\b${SECRET_NAME}["']?(?:=|: ?(?=["'])))(?:"[^"]*"|'[^']*'|[^\s&;,"')]+)`, 'gi'),

@@ -1,8 +1,9 @@
 /** Reads files that users bring, in the encodings in which editors, shells and mail programs save them. */
 import { isUtf8 } from 'node:buffer';
-import { closeSync, constants, fstatSync, openSync, readFileSync } from 'node:fs';
+import { closeSync, constants, fstatSync, openSync, readFileSync, statSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { getBOMEncoding, TextDecoder } from '@exodus/bytes/encoding-browser.js';
+import { countAboveLimit, MAX_TEXT_BYTES, sizeAboveLimit } from './limits.ts';
 
 /** A file that cannot be read. The message completes "Expected …, found …"; `fix` says what to do, if that is known. */
 export class UnreadableFile extends Error {
@@ -16,18 +17,11 @@ export class UnreadableFile extends Error {
 }
 
 /**
- * The limit for a file and for what it holds when unpacked. A machine of 1,024 CPUs, every pair toured, writes some
- * 100 MiB. JavaScript holds no text of more than 512 MiB.
- */
-export const MOST_BYTES = 256 * 2 ** 20;
-const MOST = `${MOST_BYTES / 2 ** 20} MiB`;
-
-/**
  * The bytes of a file. Pipes, devices and files over the limit are refused before anything is read: they may never end.
  *
  * @throws UnreadableFile with what is there instead.
  */
-export function readUserFile(path: string): Buffer {
+export function readUserFile(path: string, maxBytes: number = MAX_TEXT_BYTES): Buffer {
   let file: number;
   try {
     file = openSync(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0)); // opening a pipe would wait for a writer
@@ -39,8 +33,7 @@ export function readUserFile(path: string): Buffer {
     const stats = fstatSync(file);
     if (stats.isDirectory()) throw new UnreadableFile('a folder');
     if (!stats.isFile()) throw new UnreadableFile('a pipe or a device');
-    if (stats.size > MOST_BYTES)
-      throw new UnreadableFile(`${Math.ceil(stats.size / 2 ** 20)} MiB where the limit is ${MOST}`);
+    if (stats.size > maxBytes) throw new UnreadableFile(sizeAboveLimit(stats.size, maxBytes));
     return stats.size === 0 ? Buffer.alloc(0) : readFileSync(file); // as long as it was then, even if it grows
   } finally {
     closeSync(file);
@@ -60,6 +53,8 @@ const REASONS: Readonly<Record<string, string>> = {
 interface DecodeOptions {
   /** Excel saves CSV files in this encoding, without a mark. A teacher also cannot ask a class to save its files again. */
   readonly allowsWindows1252?: boolean;
+  /** The limit for the bytes, also after they are decompressed. */
+  readonly maxBytes?: number;
 }
 
 const SAVE_AS_UTF_8 = 'save it as UTF-8';
@@ -69,8 +64,10 @@ const SAVE_AS_UTF_8 = 'save it as UTF-8';
  *
  * @throws UnreadableFile if it cannot be unpacked, or is no valid text.
  */
-export function decodeText(bytes: Uint8Array, { allowsWindows1252 = false }: DecodeOptions = {}): string {
-  const plain = bytes[0] === 0x1f && bytes[1] === 0x8b ? unpack(bytes) : bytes;
+export function decodeText(bytes: Uint8Array, options: DecodeOptions = {}): string {
+  const { allowsWindows1252 = false, maxBytes = MAX_TEXT_BYTES } = options;
+  if (bytes.length > maxBytes) throw new UnreadableFile(sizeAboveLimit(bytes.length, maxBytes));
+  const plain = bytes[0] === 0x1f && bytes[1] === 0x8b ? unpack(bytes, maxBytes) : bytes;
   const encoding = getBOMEncoding(plain) ?? (allowsWindows1252 && !isUtf8(plain) ? 'windows-1252' : 'utf-8');
   let text: string;
   try {
@@ -98,12 +95,19 @@ export function readText(path: string): string {
   }
 }
 
-function unpack(bytes: Uint8Array): Buffer {
+function unpack(bytes: Uint8Array, maxBytes: number): Buffer {
   try {
-    return gunzipSync(bytes, { maxOutputLength: MOST_BYTES });
+    return gunzipSync(bytes, { maxOutputLength: maxBytes });
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
-    if (code === 'ERR_BUFFER_TOO_LARGE') throw new UnreadableFile(`more than ${MOST} when unpacked`, { cause });
+    if (code === 'ERR_BUFFER_TOO_LARGE')
+      throw new UnreadableFile(countAboveLimit(maxBytes / 2 ** 20, 'MiB when unpacked'), { cause });
     throw new UnreadableFile('a gzip file that is cut off or damaged', { cause, fix: 'copy it again' });
   }
+}
+
+/** For a file that Node.js or a compiler will read. @throws InvalidText */
+export function requireSize(path: string, maxBytes: number): void {
+  const size = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
+  if (size > maxBytes) throw new InvalidText(`${path}: the file has ${sizeAboveLimit(size, maxBytes)}.`);
 }

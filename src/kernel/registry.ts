@@ -4,7 +4,9 @@ import { readdir } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { AnySubject, Kind, Legend, Params, ScenarioSpec } from '../contract.ts';
+import { MAX_SOURCE_BYTES } from '../io/limits.ts';
 import { PROJECT } from '../io/paths.mjs';
+import { requireSize } from '../io/user-file.ts';
 import { acceptIfAnswer } from './accept-answer.ts';
 import { completeDescriptor } from './descriptor-defaults.ts';
 import { KINDS, type KindRules } from './kinds.ts';
@@ -109,6 +111,7 @@ export async function namedFiles(path: string): Promise<string[]> {
     throw new ContractError(
       `${path}: no algorithms in TypeScript files (.ts) were found. Name another path. ${OWN_CODE}`,
     );
+  for (const file of files) requireSize(file, MAX_SOURCE_BYTES);
   for (const file of files)
     if (!isUtf8(readFileSync(file)))
       throw new ContractError(`${file}: expected UTF-8 text, found another encoding: save the file as UTF-8.`);

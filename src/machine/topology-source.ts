@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs';
 import { basename, join, resolve, sep } from 'node:path';
 import { parseJson } from '../io/json.ts';
+import { MAX_DATA_BYTES } from '../io/limits.ts';
 import { decodeText, readUserFile, UnreadableFile } from '../io/user-file.ts';
 import { liveRead, type Read, readFrom } from './read.ts';
 import { readCpuSets } from './topology/cpu-sets.ts';
@@ -67,7 +68,7 @@ function readRecording(file: string): Read {
     );
   let files: unknown;
   try {
-    files = parseJson(decodeText(readUserFile(file)));
+    files = parseJson(decodeText(readUserFile(file, MAX_DATA_BYTES), { maxBytes: MAX_DATA_BYTES }));
   } catch (error) {
     throw error instanceof UnreadableFile ? refuse('JSON', error.message) : error;
   }

@@ -57,5 +57,7 @@ test('a handout is read without its byte-order mark, and an invalid one is named
 
 test('damaged gzip files and those that unpack to more than the limit are refused', () => {
   expect(refusal(gzipSync(TEXT).subarray(0, -9)).message).toBe('a gzip file that is cut off or damaged');
-  expect(refusal(gzipSync(Buffer.alloc(2 ** 28 + 1), { level: 1 })).message).toBe('more than 256 MiB when unpacked');
+  expect(refusal(gzipSync(Buffer.alloc(2 ** 25 + 1), { level: 1 })).message).toBe(
+    'more than the limit of 32 MiB when unpacked',
+  );
 });

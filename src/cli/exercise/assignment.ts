@@ -1,11 +1,14 @@
 /** What a teacher hands out: the exercises that a command line names, and the crosscore that grades them. */
+
 import { execSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { exerciseIn, type FoundExercise } from '../../course/find.ts';
 import type { Files } from '../../course/handed-out.ts';
+import { MAX_DATA_BYTES } from '../../io/limits.ts';
 import { IS_BUILT, PROJECT } from '../../io/paths.mjs';
+import { requireSize } from '../../io/user-file.ts';
 import type { Arguments, Flags } from '../terminal/arguments.ts';
 import { fromCaller } from '../terminal/caller-folder.ts';
 import { UsageError } from '../terminal/failure.ts';
@@ -39,6 +42,7 @@ export function withPackage(args: Arguments, filesFor: (dependency: string) => F
 
 function packageFile(typed: string): Buffer {
   const path = fromCaller(typed);
+  requireSize(path, MAX_DATA_BYTES);
   const bytes = statSync(path, { throwIfNoEntry: false })?.isFile() ? readFileSync(path) : null;
   if (bytes?.[0] === 0x1f && bytes[1] === 0x8b) return bytes;
   throw new UsageError(`Expected --package to be a .tgz file from npm pack or a git URL, found '${typed}'.`);

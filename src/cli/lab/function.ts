@@ -5,7 +5,9 @@ import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { isAbsolute, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { commandLine } from '../../io/command-line.ts';
+import { MAX_TEXT_BYTES } from '../../io/limits.ts';
 import { shellWord } from '../../io/shell-word.ts';
+import { requireSize } from '../../io/user-file.ts';
 import { FunctionFailed } from '../../lab/function/function-process.ts';
 import { FUNCTION_LAB } from '../../lab/function/lab.ts';
 import { prepareLab } from '../../lab/function/prepare.ts';
@@ -94,9 +96,11 @@ function modulePath(typed: string): string {
   const path = fromCaller(typed);
   let bytes: Buffer | null;
   try {
+    requireSize(path, MAX_TEXT_BYTES);
     bytes = statSync(path).isFile() ? readFileSync(path) : null;
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
+    if (code === undefined) throw error;
     throw new UsageError(
       `${typed}: ${code === 'ENOENT' ? 'no such file' : `cannot be read (${code})`}. Correct the path.`,
     );

@@ -26,6 +26,8 @@ import { sectionList } from './section-names.ts';
 /** `--capacity` with several values sweeps this parameter. */
 const CAPACITY = 'capacitySlots';
 const MAX_SWEPT = 2;
+/** Checked before planning, which itself takes minutes and gigabytes for a million cases. */
+const MAX_COMBINATIONS = 2048;
 
 /** Those of `--capacity`. @throws UsageError */
 export function capacitiesOf(args: Arguments): number[] {
@@ -82,6 +84,11 @@ export function requireFewSwept(values: Values): void {
   const swept = sweptNames(values);
   if (swept.length > MAX_SWEPT)
     throw new UsageError(`At most two parameters can be swept at once, but ${swept.join(', ')} have several values.`);
+  const combinations = [...values.values()].reduce((product, { length }) => product * length, 1);
+  if (combinations > MAX_COMBINATIONS)
+    throw new UsageError(
+      `This sweep has ${combinations} combinations of ${swept.join(' and ')}, and the limit is ${MAX_COMBINATIONS}. A range such as 100-1000 has every whole number: write 100..1000, which doubles.`,
+    );
 }
 
 /** Whether the section can sweep `--threads` beside these values, by dividing each count among its roles. */

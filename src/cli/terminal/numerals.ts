@@ -38,7 +38,7 @@ export function expandRange(name: string, text: string, parse: (text: string) =>
   if (separator === '-') {
     if (to - from < MAX_RANGE_VALUES) return Array.from({ length: to - from + 1 }, (_, step) => from + step);
     throw new UsageError(
-      `The range ${text} of ${name} has too many values: write ${from || '0,1'}..${last}, which doubles.`,
+      `The range ${text} of ${name} has too many values (the limit is ${MAX_RANGE_VALUES}): write ${from || '0,1'}..${last}, which doubles.`,
     );
   }
   if (from < 1)

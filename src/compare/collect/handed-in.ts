@@ -1,12 +1,16 @@
 /** The files of folders, zip files and tar files, one after another: only one is in memory at a time. */
+
 import { isUtf8 } from 'node:buffer';
 import { readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { crc32 } from 'node:zlib';
 import * as yauzl from 'yauzl';
-import { MOST_BYTES, readUserFile, UnreadableFile } from '../../io/user-file.ts';
-import { type TarEntry, type TarHeader, tarEntries } from './tar-entries.ts';
+import { MAX_DATA_BYTES, sizeAboveLimit } from '../../io/limits.ts';
+import { readUserFile, UnreadableFile } from '../../io/user-file.ts';
+import { sum } from '../../stats/sum.ts';
+import { ArchiveBudget } from './archive-budget.ts';
+import { checkTar, type TarEntry, type TarHeader, tarEntries } from './tar-entries.ts';
 
 /** A file that was handed in. `content`: its bytes, or why there are none. */
 export interface HandedIn {
@@ -22,8 +26,6 @@ const MAY_HOLD_RUNS = /\.json\b|\.(?:gz|zip|html?|txt)$|^[^.]+$/i;
 /** Also with the number that browsers and course platforms add to a second copy. */
 export const TAR: RegExp = /\.(?:tar|tgz|tar(?: ?\(\d+\)|-\d+)?\.gz)$/i;
 const OTHER_ARCHIVE = /\.(?:7z|rar|tar\.\w+|bz2|xz|zst)$/i;
-/** A course platform packs what students have packed. A file that holds itself would go on forever. */
-const DEEPEST_ZIP = 4;
 
 /** Receives files that are not wanted by their name, such as pictures, and empty folders, which end in `/`. */
 type OnSkipped = (path: string) => void;
@@ -75,83 +77,94 @@ function entriesOf(path: string) {
 
 async function* inFile(path: string, selection: Selection): AsyncGenerator<HandedIn> {
   if (/\.zip$/i.test(path) && statSync(path, { throwIfNoEntry: false })?.isFile())
-    yield* inZip(path, () => yauzl.openPromise(path, ZIP_OPTIONS), 1, selection);
-  else yield* unpacked(path, fileContent(path), 0, selection);
+    yield* inZip(path, () => yauzl.openPromise(path, ZIP_OPTIONS), null, selection);
+  else yield* unpacked(path, fileContent(path), null, selection);
 }
 
 async function* unpacked(
   path: string,
   content: HandedIn['content'],
-  depth: number,
+  outer: ArchiveBudget | null,
   selection: Selection,
 ): AsyncGenerator<HandedIn> {
   if (content instanceof UnreadableFile) yield { path, content };
   else if (content.toString('latin1', 0, 2) === 'PK')
-    yield* inZip(path, () => yauzl.fromBufferPromise(content, ZIP_OPTIONS), depth + 1, selection);
-  else if (TAR.test(path)) yield* inTar(path, content, depth + 1, selection);
+    yield* inZip(path, () => yauzl.fromBufferPromise(content, ZIP_OPTIONS), outer, selection);
+  else if (TAR.test(path)) yield* inTar(path, content, outer, selection);
   else if (OTHER_ARCHIVE.test(path))
     yield { path, content: new UnreadableFile('an archive of another kind', { fix: 'unpack it, or pack it as zip' }) };
   else yield { path, content };
 }
 
-async function* inTar(path: string, archive: Buffer, depth: number, selection: Selection): AsyncGenerator<HandedIn> {
-  if (depth > DEEPEST_ZIP) {
-    yield { path, content: new UnreadableFile(`more than ${DEEPEST_ZIP} archives in each other`) };
-    return;
-  }
+async function* inTar(
+  path: string,
+  archive: Buffer,
+  outer: ArchiveBudget | null,
+  selection: Selection,
+): AsyncGenerator<HandedIn> {
   const needsBytes = (header: TarHeader): boolean =>
-    header.size <= MOST_BYTES && selection.isWanted(`${path}/${header.path}`);
+    header.size <= MAX_DATA_BYTES && selection.isWanted(`${path}/${header.path}`);
   const emptyFolders = new Set([`${path}/`]);
   try {
-    for (const entry of await tarEntries(archive, needsBytes)) {
+    const budget = new ArchiveBudget(outer);
+    // What follows a damaged entry would seem to be missing, so no file is used before all are checked.
+    checkTar(archive, ({ size }) => budget.spend(1, size));
+    for (const entry of tarEntries(archive, needsBytes)) {
       const inside = `${path}/${entry.path}`;
       if (entry.path.split('/').some((part) => BY_MACHINE.test(part))) continue;
-      for (const folder of emptyFolders) if (inside.startsWith(folder)) emptyFolders.delete(folder);
+      for (const { index } of inside.matchAll(/\//g)) emptyFolders.delete(inside.slice(0, index + 1));
       if (entry.type === 'Directory') emptyFolders.add(inside.replace(/\/*$/, '/'));
-      else if (selection.isWanted(inside)) yield* unpacked(inside, tarContent(entry), depth, selection);
+      else if (selection.isWanted(inside)) yield* unpacked(inside, tarContent(entry), budget, selection);
       else selection.onSkipped(inside);
     }
     for (const folder of emptyFolders) selection.onSkipped(folder);
   } catch (cause) {
-    yield {
-      path,
-      content: new UnreadableFile('a tar file that is cut off or damaged', { cause, fix: 'copy it again' }),
-    };
+    yield { path, content: unreadableArchive('tar', cause) };
   }
+}
+
+function unreadableArchive(kind: string, cause: unknown): UnreadableFile {
+  if (cause instanceof UnreadableFile) return cause;
+  return new UnreadableFile(`a ${kind} file that is cut off or damaged`, { cause, fix: 'copy it again' });
 }
 
 function tarContent(entry: TarEntry): HandedIn['content'] {
   if (entry.type.endsWith('Link')) return new UnreadableFile('a link', { fix: 'unpack the archive first' });
-  return entry.bytes ?? new UnreadableFile('one that is too large when unpacked');
+  return entry.bytes ?? new UnreadableFile(sizeAboveLimit(entry.size, MAX_DATA_BYTES));
 }
 
 /** Names are decoded here: one that is not valid would end the whole file. */
-const ZIP_OPTIONS = { decodeStrings: false } as const;
+const ZIP_OPTIONS = { decodeStrings: false, autoClose: false } as const;
 
 async function* inZip(
   path: string,
   open: () => Promise<yauzl.ZipFile>,
-  depth: number,
+  outer: ArchiveBudget | null,
   selection: Selection,
 ): AsyncGenerator<HandedIn> {
-  if (depth > DEEPEST_ZIP) {
-    yield { path, content: new UnreadableFile(`more than ${DEEPEST_ZIP} zip files in each other`) };
-    return;
-  }
+  let zip: yauzl.ZipFile | undefined;
   try {
-    const zip = await open();
+    const budget = new ArchiveBudget(outer);
+    zip = await open();
+    budget.spend(zip.entryCount, 0);
     if (zip.entryCount === 0) selection.onSkipped(`${path}/`);
+    const files: { inside: string; entry: yauzl.Entry | null }[] = [];
     for await (const entry of zip.eachEntry()) {
       const name = nameOf(entry);
-      const parts = name.split('/');
-      if (name.endsWith('/') || parts.some((part) => BY_MACHINE.test(part))) continue;
-      if (selection.isWanted(`${path}/${name}`))
-        yield* unpacked(`${path}/${name}`, await entryContent(zip, entry), depth, selection);
-      else selection.onSkipped(`${path}/${name}`);
+      if (name.endsWith('/') || name.split('/').some((part) => BY_MACHINE.test(part))) continue;
+      const inside = `${path}/${name}`;
+      files.push({ inside, entry: selection.isWanted(inside) ? entry : null });
+    }
+    const sizes = files.map(({ entry }) => entry?.uncompressedSize ?? 0);
+    budget.spend(0, sum(sizes.filter((size) => size <= MAX_DATA_BYTES)));
+    for (const { inside, entry } of files) {
+      if (entry) yield* unpacked(inside, await entryContent(zip, entry), budget, selection);
+      else selection.onSkipped(inside);
     }
   } catch (cause) {
-    const damaged = new UnreadableFile('a zip file that is cut off or damaged', { cause, fix: 'copy it again' });
-    yield { path, content: damaged };
+    yield { path, content: unreadableArchive('zip', cause) };
+  } finally {
+    zip?.close();
   }
 }
 
@@ -177,7 +190,8 @@ async function entryContent(zip: yauzl.ZipFile, entry: yauzl.Entry): Promise<Han
     const method = METHODS[entry.compressionMethod] ?? `method ${entry.compressionMethod}`;
     return new UnreadableFile(`one compressed with ${method}`, { fix: 'unzip it first, or zip it with Deflate' });
   }
-  if (entry.uncompressedSize > MOST_BYTES) return new UnreadableFile('one that is too large when unpacked');
+  if (entry.uncompressedSize > MAX_DATA_BYTES)
+    return new UnreadableFile(sizeAboveLimit(entry.uncompressedSize, MAX_DATA_BYTES));
   try {
     const bytes = await buffer(await zip.openReadStreamPromise(entry)); // never more than the size checked above
     if (crc32(bytes) === entry.crc32) return bytes;
@@ -187,7 +201,7 @@ async function entryContent(zip: yauzl.ZipFile, entry: yauzl.Entry): Promise<Han
 
 function fileContent(path: string): HandedIn['content'] {
   try {
-    return readUserFile(path);
+    return readUserFile(path, MAX_DATA_BYTES);
   } catch (error) {
     if (error instanceof UnreadableFile) return error;
     throw error;

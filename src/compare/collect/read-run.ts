@@ -1,6 +1,6 @@
-import { decodeText, UnreadableFile } from '../../io/user-file.ts';
+import { UnreadableFile } from '../../io/user-file.ts';
 import { type ResultFile, readResults } from '../../results/format/read-result.ts';
-import { InvalidResult } from '../../results/format/result-file.ts';
+import { InvalidResult, resultText } from '../../results/format/result-file.ts';
 import { SCHEMA_NAME } from '../../results/format/schema.ts';
 import { SUITE_SCHEMA_NAME } from '../../results/format/suite-result.ts';
 import type { HandedIn } from './handed-in.ts';
@@ -21,7 +21,7 @@ export function readRun({ path, content }: HandedIn): Found {
   try {
     if (content instanceof UnreadableFile) throw content;
     if (content.length === 0) throw new UnreadableFile('an empty file', { fix: 'copy it again' });
-    const text = decodeText(content);
+    const text = resultText(content);
     const [, runId] = text.startsWith('<') ? (PAGE_OF_RUN.exec(text) ?? []) : [];
     if (runId !== undefined) return { kind: 'page', runId };
     // Other files may lie beside results, also in JSON.

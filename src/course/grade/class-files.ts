@@ -1,9 +1,11 @@
 /** Sorts the files of a folder or archive by student, in the layouts in which teachers receive them. */
+
 import { existsSync, statSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
 import { handedIn, TAR } from '../../compare/collect/handed-in.ts';
+import { countAboveLimit, MAX_DATA_BYTES, MAX_SOURCE_BYTES, sizeAboveLimit } from '../../io/limits.ts';
 import { PROJECT } from '../../io/paths.mjs';
-import { MOST_BYTES, UnreadableFile } from '../../io/user-file.ts';
+import { UnreadableFile } from '../../io/user-file.ts';
 import type { FoundExercise } from '../find.ts';
 import type { Written } from '../written-answers.ts';
 import { isNamedFor, SOURCE, withoutExercise } from './file-names.ts';
@@ -38,7 +40,6 @@ interface Entry extends Omit<StudentFile, 'path'> {
 }
 
 const ARCHIVE = new RegExp(`${TAR.source}|\\.(?:zip|7z|rar|tar\\.\\w+)$`, 'i');
-const MAX_SOURCE_BYTES = 2 ** 20;
 
 /** @param isSingle - all files are one student's. That is also so if the top looks like a submission. */
 export async function classFiles(
@@ -103,8 +104,9 @@ async function entriesIn(root: string): Promise<Entry[]> {
     const [zip = path] = /^.*\.(?:zip|tar|t?gz)(?=\/)/i.exec(path) ?? [];
     const bytes = content instanceof UnreadableFile ? 0 : content.length;
     unpackedBytes.set(zip, (unpackedBytes.get(zip) ?? 0) + Math.min(bytes, MAX_SOURCE_BYTES));
-    if (bytes > MAX_SOURCE_BYTES || Number(unpackedBytes.get(zip)) > MOST_BYTES)
-      add(path, new UnreadableFile('a file that is too large'));
+    if (bytes > MAX_SOURCE_BYTES) add(path, new UnreadableFile(sizeAboveLimit(bytes, MAX_SOURCE_BYTES)));
+    else if (Number(unpackedBytes.get(zip)) > MAX_DATA_BYTES)
+      add(path, new UnreadableFile(countAboveLimit(MAX_DATA_BYTES / 2 ** 20, 'MiB of sources in one archive')));
     else if (content instanceof UnreadableFile || !ARCHIVE.test(path)) add(path, content);
     else add(path, new UnreadableFile('a file that is no zip file', { fix: 'ask for it again' }));
   }

@@ -1,7 +1,10 @@
 /** The grades of a class as files: CSV, JSON, and for each student the results.json of Gradescope. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { JSON_OBJECT } from '../../io/file-formats.ts';
+import { MAX_TEXT_BYTES } from '../../io/limits.ts';
+import { requireSize } from '../../io/user-file.ts';
 import { setAside, writeMarked, writeWhole } from '../../io/write.ts';
 import { writePage } from '../../io/write-page.ts';
 import { csvLine } from '../../results/format/csv.ts';
@@ -81,6 +84,7 @@ export function writeMarkingSheet(
   handouts: readonly Handout[],
 ): WrittenSheet {
   const stem = join(folder, 'marking');
+  requireSize(`${stem}.csv`, MAX_TEXT_BYTES);
   const earlier = existsSync(`${stem}.csv`) ? readFileSync(`${stem}.csv`) : null;
   const earlierRows = earlier === null ? [] : readMarkingCsv(earlier);
   const sheet = carryMarks(markingSheet(students, handouts), earlierRows ?? []);

@@ -4,12 +4,19 @@
  * header and first column, and zeros on the diagonal. The table that core-to-core-latency prints has the same labels, with
  * values such as `44±1`.
  */
+
 import { counted } from '../../io/counted.ts';
+import { countAboveLimit } from '../../io/limits.ts';
 import { decodeText, UnreadableFile } from '../../io/user-file.ts';
 import type { Latency } from '../values/latency-groups.ts';
 import { ERROR_MARGIN, findHeaders, type Header, isDataLine, NO_VALUE, pastedLines, tokensOf } from './pasted-table.ts';
 
 const NUMBER = /^\+?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i;
+
+const MAX_CPUS = 2048;
+/** A pasted table may stand in a longer log. */
+const MAX_LINES = 100_000;
+const MAX_LINE_LENGTH = 100_000;
 
 interface Row {
   readonly line: number;
@@ -40,6 +47,8 @@ export function hasSeveralTables(bytes: Buffer): boolean {
 export function readLatencyCsv(bytes: Buffer): Latency[] {
   const lines = linesOf(bytes);
   const header = findHeaders(lines).at(0);
+  if (lines.some((line) => isDataLine(line) && tokensOf(line).length > MAX_CPUS + 1))
+    throw invalid(countAboveLimit(MAX_CPUS, 'CPUs'));
   const rows = header ? labelledRows(lines, header) : rowsOf(lines);
   const matrix = matrixOf(withoutDiagonal(rows));
   const pairs = matrix.flatMap(({ values }, b) =>
@@ -78,7 +87,12 @@ function matrixOf(rows: readonly Row[]): readonly Row[] {
 }
 
 function linesOf(bytes: Buffer): string[] {
-  return pastedLines(decodeText(bytes, { allowsWindows1252: true }));
+  const text = decodeText(bytes, { allowsWindows1252: true });
+  const lines = text.split(/\r\n?|\n/, MAX_LINES + 1);
+  if (lines.length > MAX_LINES) throw invalid(countAboveLimit(MAX_LINES, 'lines'));
+  if (lines.some(({ length }) => length > MAX_LINE_LENGTH))
+    throw invalid(countAboveLimit(MAX_LINE_LENGTH, 'characters in a line'));
+  return pastedLines(text);
 }
 
 function separatorOf(lines: readonly string[]): string | null {

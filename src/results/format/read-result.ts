@@ -5,6 +5,8 @@ import { upgradeRun, withWholeOverview } from './upgrade-run.ts';
 
 /** Far more than labs plan. With 200,000 in a cell, the statistics alone would take minutes. */
 const MOST_TRIALS = 1000;
+const MAX_CELLS = 100_000;
+const MAX_RUNS = 1000;
 
 /**
  * Parse and validate the text of a lab's result file, or its bytes in any encoding of `decodeText`. Any 1.x or 2.x is
@@ -29,6 +31,7 @@ export function readResults(content: string | Buffer): ResultFile {
   const versions = { [SCHEMA_NAME]: SCHEMA_VERSION, [SUITE_SCHEMA_NAME]: SUITE_SCHEMA_VERSION };
   const value = parseResult(content, versions, 'a lab');
   if (value.schema === SCHEMA_NAME) return { runs: [validRun(value)], suite: null };
+  requireFew(value.runs, MAX_RUNS, 'runs');
   if (Array.isArray(value.runs)) for (const [at, run] of value.runs.entries()) requireFewTrials(run, `runs[${at}].`);
   const stored = Array.isArray(value.runs) ? { ...value, runs: value.runs.map(withWholeOverview) } : value;
   const suite = validResult(stored, suiteResult) as SuiteResult<StoredRun>;
@@ -41,9 +44,15 @@ function validRun(value: Record<string, unknown>): StoredRun {
   return upgradeRun(validResult(withWholeOverview(value), labResult) as StoredRun);
 }
 
+function requireFew(list: unknown, max: number, things: string): void {
+  if (Array.isArray(list) && list.length > max)
+    throw new InvalidResult(`Expected at most ${max} ${things}, found ${list.length}: name the file of a single run.`);
+}
+
 /** @param place - the path of the run in its file. */
 function requireFewTrials(run: { readonly cells?: unknown } | null, place: string): void {
   const cells = Array.isArray(run?.cells) ? run.cells : [];
+  requireFew(cells, MAX_CELLS, 'cells');
   const crowded = cells.findIndex((cell) => cell?.trials?.length > MOST_TRIALS);
   if (crowded >= 0)
     throw new InvalidResult(

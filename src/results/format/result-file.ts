@@ -1,6 +1,8 @@
 /** Reads the versioned JSON files that crosscore writes. */
+
 import type { z } from 'zod';
 import { parseJson } from '../../io/json.ts';
+import { MAX_DATA_BYTES } from '../../io/limits.ts';
 import { decodeText, readUserFile, UnreadableFile } from '../../io/user-file.ts';
 
 /** A file or a text that is no result this version can read. The message is one sentence. */
@@ -14,7 +16,12 @@ export class InvalidResult extends Error {
  * @throws InvalidResult with what is there instead.
  */
 export function readResultFile(path: string): Buffer {
-  return orInvalidResult(() => readUserFile(path));
+  return orInvalidResult(() => readUserFile(path, MAX_DATA_BYTES));
+}
+
+/** @throws UnreadableFile */
+export function resultText(bytes: Buffer): string {
+  return decodeText(bytes, { maxBytes: MAX_DATA_BYTES });
 }
 
 function orInvalidResult<T>(read: () => T): T {
@@ -39,7 +46,7 @@ export function parseResult(
   versions: Readonly<Record<string, string>>,
   writer: string,
 ): Record<string, unknown> {
-  const value = parse(typeof content === 'string' ? content : orInvalidResult(() => decodeText(content)), writer);
+  const value = parse(typeof content === 'string' ? content : orInvalidResult(() => resultText(content)), writer);
   const schemaNames = Object.keys(versions);
   if (
     typeof value !== 'object' ||

@@ -80,7 +80,7 @@ describe('values', () => {
     ['messageBytes', '64,4,096', /'4,096' is ambiguous/],
     ['insideNs', '1__0', /Expected a number/],
     ['insideNs', '1e999', /whole number/],
-    ['insideNs', '1-1ms', /too many values: write 1\.\.1ms/],
+    ['insideNs', '1-1ms', /too many values \(the limit is 1024\): write 1\.\.1ms/],
     ['batch', '8..2', /ascend/],
   ] as const)('%s=%s is refused', ([name, text, message]) => expect(() => values(name, text)).toThrow(message));
 

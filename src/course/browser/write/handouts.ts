@@ -1,4 +1,5 @@
 /** Renders Markdown for the page. A link leads to another document of the page, to the web, or is only text. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname, join, resolve, sep } from 'node:path';
 import { unescape as decodePercents } from 'node:querystring';
@@ -6,8 +7,9 @@ import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { classHighlighter, highlightCode } from '@lezer/highlight';
 import { Marked, Renderer } from 'marked';
 import { type Content, html, safeLink, trusted } from '../../../io/html/html.ts';
+import { MAX_TEXT_BYTES } from '../../../io/limits.ts';
 import { PROJECT, pathWithin } from '../../../io/paths.mjs';
-import { readText } from '../../../io/user-file.ts';
+import { readText, requireSize } from '../../../io/user-file.ts';
 import { withoutAnswers } from '../../without-answers.ts';
 import type { PageDocument } from '../data.ts';
 
@@ -166,5 +168,6 @@ function imageAddress(href: string, folder: string): string | null {
   const type = IMAGE_TYPES[extname(path).toLowerCase()];
   const isScreenshot = type !== IMAGE_TYPES['.svg'] && pathWithin(join(PROJECT, 'docs'), path) !== null;
   if (!type || !existsSync(path) || isScreenshot) return null;
+  requireSize(path, MAX_TEXT_BYTES);
   return `data:${type};base64,${readFileSync(path, 'base64')}`;
 }
