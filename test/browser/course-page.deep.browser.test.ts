@@ -14,20 +14,24 @@ import { labsWithQuestions } from '../../src/course/predict/find.ts';
 import { solvedStub, stubOf } from '../../src/course/stub.ts';
 import { exerciseOf } from '../course/variants.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
-import { download, exercise, goTo, grade, LONG, PASS_ON, run, tokenRing, write, writeCourse } from './course-page.ts';
+import {
+  download,
+  exercise,
+  goTo,
+  grade,
+  LONG,
+  load,
+  PASS_ON,
+  run,
+  tokenRing,
+  write,
+  writeCourse,
+} from './course-page.ts';
 import { describeInBrowser, violationsOf } from './pages.ts';
 
 const editorText = (page: Page): Promise<string | null> => page.locator('.cm-content').textContent();
 const press = (page: Page, name: string | RegExp): Promise<void> =>
   page.getByRole('button', { name }).first().press('Enter');
-
-async function load(page: Page, path: string): Promise<string | null> {
-  const message = page.locator('.notice[role=status]');
-  await message.evaluate((element) => element.replaceChildren());
-  await page.locator('input[type=file]').setInputFiles(path);
-  await message.waitFor();
-  return message.textContent();
-}
 
 async function withMistake(id: string, name: string): Promise<string> {
   const { exercise, solution } = await exerciseOf(id);

@@ -55,6 +55,15 @@ export async function download(page: Page, path: string): Promise<void> {
   await (await started).saveAs(path);
 }
 
+/** Returns what the page says about the file. */
+export async function load(page: Page, path: string): Promise<string | null> {
+  const message = page.locator('.notice[role=status]');
+  await message.evaluate((element) => element.replaceChildren());
+  await page.locator('input[type=file]').setInputFiles(path);
+  await message.waitFor();
+  return message.textContent();
+}
+
 /** A file for exercise 0.1 that runs `code` when the token arrives. It is on line 5. */
 export function tokenRing(code: string, head = ''): string {
   return `${head}

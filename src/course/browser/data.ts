@@ -12,6 +12,8 @@ export const ROOT = '/crosscore';
 export interface CourseData {
   /** In the suggested order. */
   readonly exercises: readonly PageExercise[];
+  /** By id: the name of the learner's file, without `.ts`, also for the course's exercises that this page lacks. */
+  readonly fileNames: Readonly<Record<string, string>>;
   readonly labs: readonly PageLab[];
   readonly lessons: readonly PageLesson[];
   /** The route that a newcomer sees first, if it is not that of the first exercise. */

@@ -16,7 +16,9 @@ function patternOf({ exercise: { id }, name }: Named): RegExp {
   const loose = (text: string, gap: string): string => text.replaceAll(/[^\p{L}\p{N}]+/gu, gap);
   const number = `(?<!\\d|\\d\\.)${loose(id, '[._]')}(?!\\d|\\.\\d)`;
   const words = `(?<![a-z])${loose(name.slice(id.length + 1), '[-_ ]?')}(?![a-z])`;
-  return new RegExp(`${number}(?:[-_ ]?${words})?|${words}`, 'i');
+  // `1.2-batch-the-barrier` is no file for `2.3-barrier`.
+  const outsideOtherName = '(?<!\\d\\.\\d+-[a-z-]+)';
+  return new RegExp(`${number}(?:[-_ ]?${words})?|${outsideOtherName}${words}`, 'i');
 }
 
 export function isNamedFor(found: Named, name: string): boolean {
@@ -24,7 +26,7 @@ export function isNamedFor(found: Named, name: string): boolean {
 }
 
 /** Whether this is the file that the student's own `exercise` command grades. It takes precedence over all others. */
-export function isWorkspaceFile({ name }: Named, path: string): boolean {
+export function isWorkspaceFile({ name }: Pick<Named, 'name'>, path: string): boolean {
   return `/${path}`.endsWith(`/workspace/${name}.ts`);
 }
 

@@ -9,6 +9,11 @@ import { classHighlighter } from '@lezer/highlight';
 /** By file name: the undo history of a closed editor, and the text that it applies to. */
 const histories = new Map<string, { text: string; undo: unknown }>();
 
+/** Call it after the editor has been removed, which saves its history. */
+export function forgetUndoHistories(): void {
+  histories.clear();
+}
+
 export class Editor {
   readonly #fileName: string;
   readonly #view: EditorView;

@@ -32,6 +32,7 @@ export class ExerciseView implements View {
   readonly #versions = element('ul');
   readonly #status = element('span', { class: 'status' });
   #attempt: Attempt | null = null;
+  #isRemoved = false;
 
   constructor(course: CourseData, exercise: PageExercise) {
     const { id, title, name, html, puzzles } = exercise;
@@ -82,6 +83,7 @@ export class ExerciseView implements View {
   }
 
   remove(): void {
+    this.#isRemoved = true;
     this.#attempt?.end(null);
     this.#result.clear();
     this.#scheduler?.remove();
@@ -162,6 +164,8 @@ export class ExerciseView implements View {
   }
 
   #show(attempt: Attempt): void {
+    // A run that ends because the work was cleared must not store its pass again.
+    if (this.#isRemoved) return;
     setText(this.#run, attempt.hasEnded ? 'Run' : 'Stop');
     if (attempt.hasPassed) this.#work.keep(attempt.left.size > 0 ? 'passed-here' : 'passed', attempt.text);
     const { line = null, sentence = '' } = failureOf(attempt) ?? {};

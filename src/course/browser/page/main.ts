@@ -1,14 +1,16 @@
 /** The course's page: its top bar, and the view that the address names, as `#route` or `#route@heading`. */
 import { element, setText } from '../../../check/play/page/element.ts';
 import type { CourseData } from '../data.ts';
+import { download } from './download.ts';
+import { forgetUndoHistories } from './editor.ts';
 import { ExerciseView } from './exercise-view.ts';
 import { labView } from './lab-view.ts';
 import { lessonView } from './lesson-view.ts';
 import { button, type View, withMarkup } from './markup.ts';
 import { store } from './store.ts';
 import { syllabusView } from './syllabus-view.ts';
-import { download, upload } from './transfer.ts';
 import { unpack } from './unpack.ts';
+import { upload } from './upload.ts';
 import { Work } from './work.ts';
 import { fillFields, nameField } from './written-fields.ts';
 
@@ -47,6 +49,20 @@ function start(course: CourseData): void {
     fillFields();
     update();
   });
+  // The next student must not undo their way back to earlier work, so the editor and all fields are replaced.
+  const restart = (): void => {
+    view?.remove?.();
+    view = undefined;
+    forgetUndoHistories();
+    hasUnsavedWork &&= store.keys().length > 0;
+    setText(message, '');
+    container.replaceChildren(topBar(course), main);
+    update();
+    show(course);
+  };
+  store.addEventListener('cleared', restart);
+  // A page in the browser's back/forward cache is not told what other tabs do.
+  addEventListener('pageshow', ({ persisted }) => persisted && restart());
   addEventListener('beforeunload', (event) => hasUnsavedWork && event.preventDefault());
   addEventListener('hashchange', () => {
     setText(message, '');
@@ -69,22 +85,18 @@ function progressText({ exercises }: CourseData): string {
 
 function topBar(course: CourseData): HTMLElement {
   const save = (): void => {
-    setText(message, download(course.exercises));
+    setText(message, download(course));
     hasUnsavedWork = false;
   };
   const load = async (): Promise<void> => {
-    setText(message, await upload([...(chooser.files ?? [])], course.exercises));
+    setText(message, await upload([...(chooser.files ?? [])], course));
     chooser.value = '';
     show(course);
   };
   const clear = (): void => {
     if (!confirm(CONFIRM_CLEARING)) return;
-    // A run that is ended may still store its pass.
-    view?.remove?.();
-    view = undefined;
     store.clear();
-    hasUnsavedWork = false;
-    show(course);
+    main.focus({ preventScroll: true });
     setText(message, 'Your work has been deleted from this browser. Also delete any download that you leave behind.');
   };
   const chooser: HTMLInputElement = element('input', { type: 'file', multiple: true, hidden: true, change: load });

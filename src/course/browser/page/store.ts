@@ -6,7 +6,7 @@
 const PREFIX = 'crosscore course/';
 const PROBE = 'probe';
 
-/** Dispatches `change` after each write, and `external` after a write of another tab. */
+/** Dispatches `change` after each write, `external` after a write of another tab, and `cleared` after any tab has deleted the work. */
 class Store extends EventTarget {
   /** What the browser has refused to store. */
   readonly #unsaved = new Map<string, string>();
@@ -15,7 +15,12 @@ class Store extends EventTarget {
   constructor() {
     super();
     this.#isBroken = !this.#write(PROBE, '');
-    addEventListener('storage', () => this.dispatchEvent(new Event('external')));
+    addEventListener('storage', ({ key, newValue }) => {
+      // Only `clear` removes keys. The key is null if the browser has emptied the whole storage.
+      if (key !== null && !key.startsWith(PREFIX)) return;
+      if (newValue === null) this.#forget();
+      else this.dispatchEvent(new Event('external'));
+    });
   }
 
   /** Whether work is lost when the page is closed. */
@@ -41,12 +46,10 @@ class Store extends EventTarget {
 
   /** Removes the work of every page of the course that shares this storage. */
   clear(): void {
-    const keys = this.keys();
-    this.#unsaved.clear();
     try {
-      for (const key of keys) localStorage.removeItem(PREFIX + key);
+      for (const key of this.keys()) localStorage.removeItem(PREFIX + key);
     } catch {} // the browser denies the storage, so it has nothing
-    this.dispatchEvent(new Event('change'));
+    this.#forget();
   }
 
   /** Returns the keys that begin with `start`, sorted. */
@@ -56,6 +59,11 @@ class Store extends EventTarget {
       for (const key of Object.keys(localStorage)) if (key.startsWith(PREFIX)) keys.add(key.slice(PREFIX.length));
     } catch {} // the browser denies the storage
     return [...keys].filter((key) => key.startsWith(start) && key !== PROBE).sort();
+  }
+
+  #forget(): void {
+    this.#unsaved.clear();
+    this.dispatchEvent(new Event('cleared'));
   }
 
   #write(key: string, value: string): boolean {

@@ -11,16 +11,31 @@ export interface Version {
   readonly text: string;
 }
 
-export class Work {
-  readonly exercise: PageExercise;
+/** The stub is empty for an exercise that is on another page of the course. */
+type WorkedOn = Pick<PageExercise, 'id' | 'stub'>;
 
-  constructor(exercise: PageExercise) {
+const FILE_KEY = 'file/';
+
+/** Returns the work on an exercise of any page that shares this storage. */
+export function workOn(id: string, exercises: readonly PageExercise[]): Work {
+  return new Work(exercises.find((exercise) => exercise.id === id) ?? { id, stub: '' });
+}
+
+/** Returns the work on every exercise that has a file, also those of other pages. */
+export function begunWork(exercises: readonly PageExercise[]): Work[] {
+  return store.keys(FILE_KEY).map((key) => workOn(key.slice(FILE_KEY.length), exercises));
+}
+
+export class Work {
+  readonly exercise: WorkedOn;
+
+  constructor(exercise: WorkedOn) {
     this.exercise = exercise;
   }
 
   /** `null`: not begun. The stub is not stored, so a newer page shows its own. */
   get ownText(): string | null {
-    return store.get(`file/${this.exercise.id}`);
+    return store.get(FILE_KEY + this.exercise.id);
   }
 
   get text(): string {
@@ -28,7 +43,7 @@ export class Work {
   }
 
   set text(text: string) {
-    if (text !== this.text) store.set(`file/${this.exercise.id}`, text);
+    if (text !== this.text) store.set(FILE_KEY + this.exercise.id, text);
   }
 
   /** Keeps the old text as a version. Returns whether there was one to keep. */

@@ -1,7 +1,7 @@
 /** Writes the course as one HTML file, which needs neither Node.js nor a network. */
 
 import { readFileSync } from 'node:fs';
-import { isAbsolute, join } from 'node:path';
+import { basename, isAbsolute, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { playData } from '../../../check/play/write/play-data.ts';
 import { renderDocument } from '../../../io/html/document.ts';
@@ -12,7 +12,7 @@ import { PROJECT } from '../../../io/paths.mjs';
 import { readText } from '../../../io/user-file.ts';
 import { chartLibraries } from '../../../report/page/chart-scripts.ts';
 import { inSuggestedOrder, isOnCorePath } from '../../core-path.ts';
-import type { FoundExercise } from '../../find.ts';
+import { exerciseFolders, type FoundExercise } from '../../find.ts';
 import { isOfCourse } from '../../handed-out.ts';
 import { MAX_SECONDS } from '../../judge.ts';
 import { type Lesson, lessonPrograms } from '../../lessons.ts';
@@ -80,6 +80,7 @@ export async function browserCourse(course: Course): Promise<CoursePage> {
   const schedulerStyle = [pageStyle(), ...schedulerSheets.map((path) => readFileSync(path, 'utf8'))].join('\n');
   const data: CourseData = {
     ...handouts,
+    fileNames: fileNamesById(exercises),
     documents: [...documents, licences(bundles.flatMap(({ inputs }) => inputs))],
     opening: course.isWhole ? undefined : handouts.lessons.at(0)?.route,
     maxSeconds: MAX_SECONDS.default,
@@ -106,6 +107,11 @@ ${packed('grader', bundles[0].script)}`;
 function policyFor(scripts: readonly string[]): string {
   const code = `script-src ${scripts.map(hashSource).join(' ')} 'unsafe-eval' blob:; worker-src blob:`;
   return `default-src 'none'; ${code}; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'`;
+}
+
+function fileNamesById(exercises: readonly FoundExercise[]): Record<string, string> {
+  const names = [...exerciseFolders(), ...exercises.map(({ folder }) => folder)].map((folder) => basename(folder));
+  return Object.fromEntries(names.map((name) => [name.split('-')[0], name]));
 }
 
 function packed(id: string, text: string): Html {

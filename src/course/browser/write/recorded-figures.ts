@@ -37,6 +37,12 @@ interface Reference {
   readonly view: string | undefined;
 }
 
+/** Where a figure stands. A page may show the same one under two headings, which screen readers must tell apart. */
+interface Slot {
+  readonly id: string;
+  readonly heading: string;
+}
+
 interface Figure {
   readonly html: Html;
   readonly charts: Readonly<Record<string, ChartSpec>>;
@@ -56,14 +62,15 @@ export function figureReferences(markdown: string): Reference[] {
  * @throws ContractError if the section refers to nothing, or to a figure that the run lacks.
  */
 export async function recordedFigures(markdown: string, runs: RecordedRuns, prefix: string): Promise<PageFigures> {
-  const place = `In the handout of the lab ${runs.real.lab.name}, "${markdown.split('\n')[0]}"`;
+  const heading = markdown.split('\n')[0].replace(/^#+ /, '');
+  const place = `In the handout of the lab ${runs.real.lab.name}, "${heading}"`;
   const references = figureReferences(markdown);
   if (references.length === 0) throw new ContractError(`${place} needs a comment <!-- recorded: IDS -->.`);
   const parts: Html[] = [];
   const charts: Record<string, ChartSpec> = {};
   for (const [index, reference] of references.entries()) {
     const record = reference.isSimulated ? runs.simulated : runs.real;
-    const figure = record && (await figureFor(reference, record, `${prefix}-${index}`));
+    const figure = record && (await figureFor(reference, record, { id: `${prefix}-${index}`, heading }));
     if (!figure) throw new ContractError(`${place} refers to ${reference.text}, which the recorded run lacks.`);
     if (reference.isSimulated && !references[index - 1]?.isSimulated)
       parts.push(
@@ -83,21 +90,24 @@ export async function findingsIn(record: LabResult): Promise<Findings> {
   );
 }
 
-async function figureFor({ table, section, view }: Reference, record: LabResult, id: string): Promise<Figure | null> {
-  if (table !== undefined) return tableFigure(record, table);
+async function figureFor({ table, section, view }: Reference, record: LabResult, slot: Slot): Promise<Figure | null> {
+  if (table !== undefined) return tableFigure(record, table, slot);
   const summary = summarize(record).find((summary) => summary.section.id === section);
   if (summary === undefined) return null;
-  return view === undefined ? outcomesFigure(record, summary) : viewFigure(record, summary, view, id);
+  return view === undefined ? outcomesFigure(record, summary) : viewFigure(record, summary, view, slot);
 }
 
-async function tableFigure(record: LabResult, id: string): Promise<Figure | null> {
+async function tableFigure(record: LabResult, id: string, { heading }: Slot): Promise<Figure | null> {
   const { overview } = await findLab(record.lab.name);
   const findings = await findingsIn(record);
   const grid = gridsOf(findings, overview?.tables ?? []).find(({ spec }) => spec.id === id);
   if (grid === undefined) return null;
   const table = tableOf(findings, grid);
   const { title, heads, rows } = table;
-  const twin = renderTwin(title, { head: ['', ...heads], rows: rows.map(({ name, values }) => [name, ...values]) });
+  const twin = renderTwin(`${heading}, ${title}`, {
+    head: ['', ...heads.map((head) => head || 'value')],
+    rows: rows.map(({ name, values }) => [name, ...values]),
+  });
   return { html: html`<h3>${title}</h3>${twin}<p class="note">${captionWithNotes(table)}</p>`, charts: {} };
 }
 
@@ -111,7 +121,7 @@ async function viewFigure(
   record: LabResult,
   summary: SectionSummary,
   name: string,
-  id: string,
+  { id, heading }: Slot,
 ): Promise<Figure | null> {
   const { section } = summary;
   const view = (await buildViews(record, summary)).find((built) => built.id === `${anchor(section.id)}-${name}`);
@@ -119,6 +129,6 @@ async function viewFigure(
   const title = section.title === view.title ? view.title : `${section.title}: ${view.title}`;
   const shown = { ...view, id, title };
   const { chart, sentence } = view.result;
-  if (chart !== null) return { html: renderView('Recorded', shown), charts: { [id]: chart } };
-  return { html: html`<h3>${title}</h3><p>${sentence}</p>${renderChartOrTable('Recorded', shown)}`, charts: {} };
+  if (chart !== null) return { html: renderView(heading, shown), charts: { [id]: chart } };
+  return { html: html`<h3>${title}</h3><p>${sentence}</p>${renderChartOrTable(heading, shown)}`, charts: {} };
 }

@@ -1,0 +1,135 @@
+/** Loads downloads and single source files into the store. */
+
+import { unzipSync } from 'fflate';
+import { listed } from '../../../io/counted.ts';
+import { decodeText, UnreadableFile } from '../../../io/user-file.ts';
+import { isNamedFor, isWorkspaceFile, SOURCE } from '../../grade/file-names.ts';
+import { NAME_KEY, stateIn } from '../../written-answers.ts';
+import type { CourseData } from '../data.ts';
+import { STATE } from './download.ts';
+import { areOtherNames, mergeState } from './merge-state.ts';
+import { store } from './store.ts';
+import { workOn } from './work.ts';
+
+/** Once it is unzipped, it has no folder, and a browser may number its name. */
+const UNZIPPED_STATE = /^page[^/]*\.json$/i;
+/** A download's files begin with their ids, also for a teacher's own exercise of another week, which this page does not know. */
+const LEADING_ID = /^(\d+(?:\.\d+)+|[^-]+(?=-exercise\.ts$))-.+\.ts$/;
+/** As for `exercise grade`. */
+const MAX_SOURCE_BYTES = 2 ** 20;
+const MAX_STATE_BYTES = 2 ** 24;
+const DAMAGED_STATE = 'The progress in this download is damaged. Run each exercise again to restore it.';
+
+interface Source {
+  readonly id: string;
+  readonly path: string;
+  readonly text: string;
+}
+
+/** What one of the chosen files holds. */
+interface Contents {
+  readonly sources: Source[];
+  readonly states: ReadonlyMap<string, string>[];
+  /** Why a part of it cannot be loaded. */
+  readonly notes: string[];
+}
+
+/** A file that is replaced stays as an earlier version. Returns what to tell the learner. */
+export async function upload(files: readonly File[], course: CourseData): Promise<string> {
+  const contents = await Promise.all(files.map((file) => contentsOf(file, course)));
+  const states = contents.flatMap((content) => content.states);
+  if (!confirmNames(states)) return 'Nothing was loaded.';
+  const notes = new Set([...states.flatMap(mergeState), ...contents.flatMap((content) => content.notes)]);
+  const loaded = new Set<string>();
+  const replaced = new Set<string>();
+  for (const { sources } of contents)
+    for (const [id, candidates] of Map.groupBy(sources, (source) => source.id)) {
+      const preferred = preferredSources(candidates, course.fileNames[id]);
+      if (preferred.some(({ text }) => text !== preferred[0].text)) {
+        const paths = listed(preferred.map(({ path }) => path));
+        notes.add(`${id} was not loaded: ${paths} differ. Load one of them by itself.`);
+        continue;
+      }
+      loaded.add(id);
+      if (workOn(id, course.exercises).replace(preferred[0].text)) replaced.add(id);
+    }
+  const withoutSources =
+    states.length > 0 ? 'Loaded your progress and written answers, but no code.' : 'No exercise was loaded.';
+  const done = loaded.size > 0 ? `Loaded ${listed([...loaded])}.` : withoutSources;
+  const kept = replaced.size > 0 ? `What you had for ${listed([...replaced])} is under Earlier versions.` : '';
+  return [done, kept, ...notes].filter(Boolean).join(' ');
+}
+
+/** Asks before the work of two students is mixed, which cannot be undone. */
+function confirmNames(states: readonly ReadonlyMap<string, string>[]): boolean {
+  const names = [store, ...states].map((state) => state.get(NAME_KEY)?.trim() ?? '').filter((name) => name !== '');
+  const other = names.find((name) => areOtherNames(names[0], name));
+  if (other === undefined) return true;
+  return confirm(
+    `This download has the name ${other}. Merge it with the work of ${names[0]}? This cannot be undone. To keep them apart, cancel, and press Download answers and Clear work first.`,
+  );
+}
+
+async function contentsOf(file: File, course: CourseData): Promise<Contents> {
+  const contents: Contents = { sources: [], states: [], notes: [] };
+  const { sources, states, notes } = contents;
+  const entries = await entriesOf(file).catch(() => []);
+  if (entries.length === 0)
+    notes.push(`${file.name} is no download of this page and no TypeScript file, or it is damaged.`);
+  for (const [path, bytes] of entries) {
+    const name = path.slice(path.lastIndexOf('/') + 1);
+    const id = exerciseIdOf(name, course);
+    const text = bytes && textOf(bytes);
+    if (text === null) notes.push(`${name} is too large.`);
+    else if (text instanceof UnreadableFile) notes.push(`${name} was not loaded: found ${text.message}; ${text.fix}.`);
+    else if (path.endsWith(STATE)) {
+      const state = stateIn(text);
+      if (state === null) notes.push(DAMAGED_STATE);
+      else states.push(state);
+    } else if (id === undefined) notes.push(`${name} was not loaded: its name is not that of an exercise.`);
+    else sources.push({ id, path, text });
+  }
+  return contents;
+}
+
+function exerciseIdOf(fileName: string, { fileNames }: CourseData): string | undefined {
+  const leadingId = LEADING_ID.exec(fileName)?.[1];
+  return (
+    leadingId ?? Object.entries(fileNames).find(([id, name]) => isNamedFor({ exercise: { id }, name }, fileName))?.[0]
+  );
+}
+
+/** As for `exercise grade`, the workspace's file takes precedence over backups and copies. */
+function preferredSources(candidates: readonly Source[], name: string | undefined): readonly Source[] {
+  const inWorkspace = candidates.filter(({ path }) => name !== undefined && isWorkspaceFile({ name }, path));
+  return inWorkspace.length > 0 ? inWorkspace : candidates;
+}
+
+/** `null` in place of the bytes: the file is too large. */
+async function entriesOf(file: File): Promise<[path: string, bytes: Uint8Array | null][]> {
+  const isSmall = (path: string, size: number): boolean =>
+    size <= (path.endsWith(STATE) ? MAX_STATE_BYTES : MAX_SOURCE_BYTES);
+  const path = UNZIPPED_STATE.test(file.name) ? STATE : file.name;
+  if (path === STATE || SOURCE.test(path))
+    return [[path, isSmall(path, file.size) ? new Uint8Array(await file.arrayBuffer()) : null]];
+  const large: [string, null][] = [];
+  const unpacked = unzipSync(new Uint8Array(await file.arrayBuffer()), {
+    filter({ name, originalSize }) {
+      // macOS adds a hidden `._` file for each one that it packs.
+      if (!(SOURCE.test(name) || name.endsWith(STATE)) || /(?:^|\/)\._/.test(name)) return false;
+      if (!isSmall(name, originalSize)) large.push([name, null]);
+      return isSmall(name, originalSize);
+    },
+  });
+  return [...Object.entries(unpacked), ...large];
+}
+
+/** With the line breaks that the editor uses. */
+function textOf(bytes: Uint8Array): string | UnreadableFile {
+  try {
+    return decodeText(bytes).replaceAll(/\r\n?/g, '\n');
+  } catch (error) {
+    if (error instanceof UnreadableFile) return error;
+    throw error;
+  }
+}
