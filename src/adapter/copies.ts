@@ -1,5 +1,6 @@
 /** A thread gets a structured clone of what `setup` returns. This restores what the clone loses, or says what it cannot restore. */
 import { types } from 'node:util';
+import { MessagePort } from 'node:worker_threads';
 import { collectionEntries, ownEntries, ownValue, prototypeChain } from '../io/own-data.ts';
 import { sharedRanges } from '../machine/memory/shared-ranges.ts';
 
@@ -40,6 +41,7 @@ export function partsOf(data: unknown): Parts {
   const parts = new Map<object, string>();
   const add = (value: unknown, path: string): void => {
     if (typeof value !== 'object' || value === null || types.isProxy(value) || parts.has(value)) return;
+    if (Object.getPrototypeOf(value) === MessagePort.prototype) return; // it is transferred, not copied
     if (!LIBRARY_FIELDS.every((field) => Object.hasOwn(value, field))) parts.set(value, path);
   };
   add(data, 'setup()');
