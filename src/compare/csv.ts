@@ -5,7 +5,7 @@ import { CELL_HEADER, cellLine, csvLine, paramsText } from '../results/format/cs
 import type { LabResult } from '../results/format/schema.ts';
 import { withAllTrials } from '../results/values/distances.ts';
 import { resamplingOf } from '../results/values/resampling.ts';
-import { trialValue } from '../results/values/value.ts';
+import { failureOf, trialValue } from '../results/values/value.ts';
 import { figuresOf } from './collect/figures.ts';
 import type { Side } from './read-sides.ts';
 
@@ -47,9 +47,11 @@ export function* trialTable(sides: readonly Side[], names: readonly string[]): G
       const origin = [runId, seriesId, machine.id, machine.profile, lab.name];
       const about = [id, scenario, subject, backend, threads, placement.policy, paramsText(cell)];
       const marks = placementMarks(cell, record).join(', ');
+      const hasFailed = failureOf(cell) !== null;
       for (const trial of cell.trials) {
         const { block, i, ops, durationNs, overlap, controlNs } = trial;
-        const measured = [block, i, trialValue(cell, trial), metric.unit, ops, durationNs, overlap, controlNs];
+        const value = hasFailed ? null : trialValue(cell, trial);
+        const measured = [block, i, value, metric.unit, ops, durationNs, overlap, controlNs];
         yield csvLine([...origin, ...about, ...measured, marks, name]);
       }
     }

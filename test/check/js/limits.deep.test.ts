@@ -10,6 +10,7 @@ function scenario(...threads: string[]): string {
   return moduleFile(`import assert from 'node:assert/strict'; import fs from 'node:fs'; import os from 'node:os';
 const { add, load, store, sub, wait } = Atomics;
 export default {
+  params: { threads: [${threads.length}] },
   setup: () => new Int32Array(new SharedArrayBuffer(16384)),
   threads: [${threads.map((body) => `async (w) => { ${body} }`).join(',\n')}],
 };`);

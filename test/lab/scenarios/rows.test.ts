@@ -3,6 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import exportCommand from '../../../src/cli/results/export.ts';
+import { trialTable } from '../../../src/compare/csv.ts';
+import type { Side } from '../../../src/compare/read-sides.ts';
 import { PROJECT } from '../../../src/io/paths.mjs';
 import { readResult } from '../../../src/results/format/read-result.ts';
 import { streamsOf } from '../../cli/in-process.ts';
@@ -124,6 +126,11 @@ test('a stored row that was not awaited has failed, and export lists neither it 
   });
   const failed = readResult(stored).cells.filter(({ error, trials }) => error && trials.length > 0);
   expect(failed.map(({ subject }) => subject)).toEqual(['b', 'c']);
+  const side = { runs: [{ record: readResult(stored) }] } as unknown as Side;
+  const [header, ...lines] = [...trialTable([side], ['old'])].map((line) => line.split(','));
+  const valuesOf = (row: string): string[] =>
+    lines.filter((line) => line.includes(row)).map((line) => line.at(header.indexOf('value') - header.length) ?? '');
+  expect([valuesOf('a').includes(''), new Set(valuesOf('b'))]).toEqual([false, new Set([''])]);
   const { stdout } = await streamsOf(exportCommand, temporaryFolder({ 'run.json': stored }), '--format', 'bencher');
   expect(Object.keys(JSON.parse(stdout))).toEqual([expect.stringContaining('/a/')]);
 });
