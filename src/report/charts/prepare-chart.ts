@@ -92,7 +92,7 @@ function scaleOf(scale: Json, colourOf: ColourOf): Json {
     afterBuildTicks: (built: { ticks: { value: number }[] }) => {
       built.ticks = marks.map(({ value }) => ({ value }));
     },
-    ...(scale.rows === true && { afterFit: fitNames }),
+    afterFit: fitLabels,
   };
 }
 
@@ -100,14 +100,16 @@ interface FittedAxis {
   readonly axis: string;
   readonly chart: DrawnChart & { readonly width: number };
   readonly ticks: readonly { readonly label?: string | readonly string[] }[];
+  readonly options: { readonly title: { readonly display: boolean } };
   width: number;
 }
 
 /** A tick and the space around its label. */
 const TICK_PX = 14;
+const TITLE_PX = 24;
 
-/** Chart.js gives each of two vertical axes a quarter of the chart at most, which cuts names off on a narrow page. */
-function fitNames(built: FittedAxis): void {
+/** Chart.js lets the vertical axes share half of the chart, even stacked ones, which cuts labels off on a narrow page. */
+function fitLabels(built: FittedAxis): void {
   if (built.axis !== 'y') return;
   const { chart } = built;
   const { ctx, options } = chart;
@@ -115,7 +117,8 @@ function fitNames(built: FittedAxis): void {
   ctx.font = `${smallOnPhones({ chart }).size}px ${options.font.family}`;
   const widths = built.ticks.flatMap(({ label = '' }) => [label].flat().map((line) => ctx.measureText(line).width));
   ctx.restore();
-  built.width = Math.max(built.width, Math.min(chart.width / 2, TICK_PX + Math.max(0, ...widths)));
+  const neededPx = (built.options.title.display ? TITLE_PX : 0) + TICK_PX + Math.max(0, ...widths);
+  built.width = Math.max(built.width, Math.min(chart.width / 2, neededPx));
 }
 
 function smallOnPhones({ chart }: { chart: { width: number } }): Json {
@@ -172,8 +175,27 @@ function tooltipOf(colourOf: ColourOf): Json {
     bodyColor: colourOf('--paper'),
     displayColors: false,
     filter: ({ raw }: { raw?: Point }) => raw?.text !== undefined,
-    callbacks: { title: () => '', label: ({ raw }: { raw: Point }) => raw.text },
+    callbacks: { title: () => '', label: tooltipLines },
   };
+}
+
+/** The padding and the caret of a tooltip. */
+const TOOLTIP_FRAME_PX = 24;
+
+/** Chart.js neither wraps a tooltip nor draws it beyond its chart. */
+function tooltipLines({ chart, raw }: { chart: FittedAxis['chart']; raw: Point }): string[] {
+  const { ctx } = chart;
+  ctx.save();
+  ctx.font = fontOf(chart);
+  const lines: string[] = [];
+  for (const word of (raw.text ?? '').split(' ')) {
+    const longer = `${lines.at(-1)} ${word}`;
+    const fits = lines.length > 0 && ctx.measureText(longer).width <= chart.width - TOOLTIP_FRAME_PX;
+    if (fits) lines[lines.length - 1] = longer;
+    else lines.push(word);
+  }
+  ctx.restore();
+  return lines;
 }
 
 /** A bar or a point, in pixels. */

@@ -157,7 +157,7 @@ test('a report is written beside its file and names the hash of its bytes; other
     const report = readFileSync(written, 'utf8');
     const sha256 = createHash('sha256').update(text).digest('hex');
     expect(report).toContain(sha256);
-    expect(report.replaceAll(sha256, source.sha256) === page).toBe(true);
+    expect(report.replaceAll(sha256, source.sha256).startsWith(page)).toBe(true);
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -61,7 +61,7 @@ test('the key names the baseline of the factor', () => {
   const cells = ['spsc-cached', 'spsc-lamport'].map(
     (name) => `${table.rows.find((row) => row.name === name)?.cells[0]}`,
   );
-  expect(barKey(table, tableBars(table, { cells, isClear: true }))).toMatch(/^Blue .* relative to spsc-lamport\.$/);
+  expect(barKey(table, tableBars(table, { cells, isClear: true }))).toContain('compare spsc-cached with spsc-lamport.');
   expect(barKey(table, tableBars(table, { cells: [], isClear: false }))).toBe('');
 });
 
