@@ -12,22 +12,25 @@ import { describeInBrowser, unfold } from './pages.ts';
 
 declare const Chart: typeof ChartClass;
 
+/** They have the longest names, and the most columns. */
+const LABS = ['ringbuf', 'counters'];
 /** A4 without margins of 15 mm. */
 const PAPER = { viewport: { width: 680, height: 1000 } };
 const PHONE = { viewport: { width: 400, height: 800 } };
 
 describeInBrowser('a report on paper and on a phone', ({ folder, visit }) => {
-  let address = '';
+  const pathOf = (lab: string): string => join(folder(), `${lab}.html`);
+  const addressOf = (lab: string): string => pathToFileURL(pathOf(lab)).href;
 
   beforeAll(async () => {
-    const path = join(folder(), 'ringbuf.html');
-    const record = await reconcluded(recordedRun('ringbuf'));
-    writeFileSync(path, await renderPage(record, { fileName: 'run.json', sha256: '' }));
-    address = pathToFileURL(path).href;
+    for (const lab of LABS) {
+      const record = await reconcluded(recordedRun(lab));
+      writeFileSync(pathOf(lab), await renderPage(record, { fileName: 'run.json', sha256: '' }));
+    }
   });
 
-  test('on A4, every table has all its columns', async () => {
-    await visit(address, PAPER, async (page) => {
+  test.for(LABS)('on A4, every table of %s has all its columns', async (lab) => {
+    await visit(addressOf(lab), PAPER, async (page) => {
       await unfold(page);
       await page.emulateMedia({ media: 'print' });
       const cut = await page.evaluate(() =>
@@ -40,14 +43,14 @@ describeInBrowser('a report on paper and on a phone', ({ folder, visit }) => {
   });
 
   test('at 400 px, the titles of the axes stand clear of their labels', async () => {
-    await visit(address, PHONE, async (page) => {
+    await visit(addressOf('ringbuf'), PHONE, async (page) => {
       await unfold(page);
       expectWhole(await page.evaluate(axisOverlaps));
     });
   });
 
   test('at 400 px, every tooltip is inside its chart', async () => {
-    await visit(address, PHONE, async (page) => {
+    await visit(addressOf('ringbuf'), PHONE, async (page) => {
       await unfold(page);
       expectWhole(await page.evaluate(tooltipOverhangs));
     });

@@ -34,7 +34,10 @@ export function fastestText(record: LabResult): string {
     return strategies.length > 1 ? [{ workload, strategies }] : [];
   });
   if (rankings.length === 0) return '';
-  return rankings.length === 1 ? inOneWorkload(rankings[0], table) : inSeveralWorkloads(rankings);
+  if (rankings.length > 1) return inSeveralWorkloads(rankings);
+  const [{ workload, strategies }] = rankings;
+  const hasOtherSpeeds = table.columns.filter(({ isSpeed }) => isSpeed).length > 1;
+  return inOneWorkload({ workload: hasOtherSpeeds ? workload : tables[0].title, strategies });
 }
 
 function rankedIn(record: LabResult, { rows, shaded }: OverviewTable, column: number): Strategy[] {
@@ -54,12 +57,12 @@ function rankedIn(record: LabResult, { rows, shaded }: OverviewTable, column: nu
   return shaded || workloadsOf(record, summaries).some(isSameWork) ? rankColumn(entrants) : [];
 }
 
-function inOneWorkload({ workload, strategies: [fastest, ...others] }: Ranking, { heads }: OverviewTable): string {
-  const scope = heads.length > 1 ? ` in “${workload}”` : '';
+function inOneWorkload({ workload, strategies: [fastest, ...others] }: Ranking): string {
+  const drawback = fastest.drawback ? `, but it ${fastest.drawback}` : '';
   const close = others.filter(({ isTie }) => isTie);
   const undecided = others.filter(({ isTie, isBeaten }) => !isTie && !isBeaten);
   const sentences = [
-    `The fastest${scope} was ${fastest.name}, at ${fastest.value}${fastest.drawback ? `, but it ${fastest.drawback}` : ''}.`,
+    `In “${workload}”, the fastest was ${fastest.name}, at ${fastest.value}${drawback}.`,
     close.length > 0 && `${namesWere(close)} ${TIE} of it.`,
     undecided.length > 0 && `${namesWere(undecided)} not clearly slower.`,
   ];

@@ -11,7 +11,7 @@ import { type Scoreboard, scoresIn } from './scoreboard.ts';
 import { UNDECIDED_MARK } from './scores.ts';
 import { SHADE_LABELS } from './shades.ts';
 
-export const SHADES_TITLE = 'Slowdown against the fastest in each row:';
+export const SHADES_TITLE = 'The shade shows the slowdown against the row’s fastest:';
 
 /** Returns the label of each shade, up to the darkest that occurs. */
 export function shadeLabels({ blocks }: Scoreboard): string[] {

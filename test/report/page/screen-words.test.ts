@@ -34,14 +34,14 @@ test.for([
 
 describe('the fastest strategy', () => {
   test('is named with those that come close', () => {
-    expect(fastestText(rings({ 'spsc-cached': 100, 'spsc-fastforward': 110 }))).toBe(
-      'The fastest was spsc-cached, at 10 M/s. spsc-fastforward was within 25 % of it.',
+    expect(fastestText(rings({ 'spsc-cached': 100, 'spsc-fastforward': 110 }))).toContain(
+      'the fastest was spsc-cached, at 10 M/s. spsc-fastforward was within 25 % of it.',
     );
   });
 
   test('is named with its drawback', () => {
-    expect(fastestText(rings({ 'spsc-adaptive': 100 }))).toBe(
-      'The fastest was spsc-adaptive, at 10 M/s, but it delays items until flush().',
+    expect(fastestText(rings({ 'spsc-adaptive': 100 }))).toContain(
+      'the fastest was spsc-adaptive, at 10 M/s, but it delays items until flush().',
     );
   });
 
