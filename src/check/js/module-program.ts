@@ -12,6 +12,8 @@ export interface ModuleProgram extends Pick<Program, 'name' | 'isQuick' | 'race'
   readonly row?: { readonly shape: ScenarioShape; readonly point: SetupOptions };
   /** The scenario's helpers that no run has looked up so far. */
   readonly unusedHelpers?: ReadonlySet<Helper>;
+  /** Why the runs so far have left out some of the user's code. */
+  readonly omissions?: ReadonlySet<string>;
   /** Those of the runs so far. */
   readonly remarks?: ReadonlySet<string>;
 }

@@ -1,4 +1,5 @@
 /** The programs of a user's scenarios: one for each combination of the thread counts and parameters that a lab runs. */
+import { types } from 'node:util';
 import { type Kinds, kindsOf, partsOf, restoreKinds } from '../../adapter/copies.ts';
 import {
   MAX_SCENARIO_THREADS,
@@ -12,6 +13,9 @@ import { bodies, type ModuleProgram } from './module-program.ts';
 import { ObjectOpener } from './open-objects.ts';
 import { threadName } from './programs/program.ts';
 import type { Scenario, Self } from './scenario.ts';
+
+const RETURNS_GENERATOR =
+  'has a function that returns a generator, whose code never runs. Consume it in the call: () => [...iterate()].';
 
 export function scenarioPrograms(shapes: readonly ScenarioShape[]): ModuleProgram[] {
   return shapes.flatMap((shape) => {
@@ -43,9 +47,10 @@ export function programOf(shape: ScenarioShape, point: SetupOptions, inTurn: boo
     for (const helper of unusedHelpers) onRead(exported, helper.key, () => unusedHelpers.delete(helper));
     return exported as T;
   };
+  const omissions = new Set<string>();
   const isMain = shape.threads === 0;
-  const scenario = { ...(isMain ? ofMain(own) : ofThreads(shape, point, own, inTurn)), allowsPendingWaits };
-  return { name, isQuick: true, scenario, unusedHelpers, ...(!isMain && { row: { shape, point } }) };
+  const scenario = { ...(isMain ? ofMain(own) : ofThreads(shape, point, own, inTurn, omissions)), allowsPendingWaits };
+  return { name, isQuick: true, scenario, unusedHelpers, omissions, ...(!isMain && { row: { shape, point } }) };
 }
 
 /** A property that cannot be observed, as in a frozen object, counts as read. */
@@ -69,6 +74,7 @@ function ofThreads(
   point: SetupOptions,
   own: (self: Self) => UserScenario,
   inTurn: boolean,
+  omissions: Set<string>,
 ): Scenario {
   const { threads } = point;
   const opener = new ObjectOpener();
@@ -85,7 +91,10 @@ function ofThreads(
     },
     threads: bodies(threads, (thread, shared, self) => {
       if (inTurn && thread > 0) self.untilDone(threadName(thread - 1));
-      return own(self).threads[Math.min(thread, shape.threads - 1)](shared, thread);
+      const result = own(self).threads[Math.min(thread, shape.threads - 1)](shared, thread);
+      // An `after` gets the results, and may consume them.
+      if (types.isGeneratorObject(result) && !shape.hasAfter) omissions.add(RETURNS_GENERATOR);
+      return result;
     }),
     last: (shared, self) =>
       own(self).after?.(

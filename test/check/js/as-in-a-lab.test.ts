@@ -35,6 +35,7 @@ test.for([
     'inconclusive',
     /share no memory/,
   ],
+  ['a generator never runs', '{ setup, threads: [function* (count) { count[0]++; }] }', 'inconclusive', /generator/],
   [
     'after() expects one thread',
     '{ setup, threads: [add], after: (count) => assert.equal(count[0], 1) }',
