@@ -38,6 +38,7 @@ const PHRASES_IN_SENTENCE: ReadonlyMap<string, Phrase> = new Map<string, Phrase>
   ['insideNs', (ns) => ns > 0 && `${exactDuration(ns)} of work inside the lock`],
   ['outsideNs', (ns) => ns > 0 && `${exactDuration(ns)} of work outside the lock`],
   ['thinkNs', (ns) => ns > 0 && `${exactDuration(ns)} of work between calls`],
+  ['workNs', (ns) => ns > 0 && `an average of ${exactDuration(ns)} of work`],
   ['pauses', (pauses, pauseNs) => `a ${backoffText(pauses, pauseNs)}`],
   ['valueWords', (words) => `values of ${Int32Array.BYTES_PER_ELEMENT * words} bytes`],
   ['gapUs', (us) => `a wait of ${exactDuration(1000 * us)}`],
