@@ -1,11 +1,11 @@
 /** The files of an autograder archive for Gradescope, which unpacks it into /autograder/source. */
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { PROJECT } from '../io/paths.mjs';
 import { posixWord } from '../io/shell-word.ts';
 import type { FoundExercise } from './find.ts';
 import { UNFINISHED_RESULTS } from './grade/gradescope.ts';
-import { type Files, json, ownExerciseFiles } from './handed-out.ts';
+import { type Files, folderFiles, isOfCourse, json } from './handed-out.ts';
 
 /** Gradescope runs these two. */
 export const SCRIPTS: readonly string[] = ['setup.sh', 'run_autograder'];
@@ -40,6 +40,16 @@ export function autograderFiles(
     ['package.json', json({ private: true, type: 'module', dependencies: { crosscore: dependency } })],
     ['unfinished.json', json(UNFINISHED_RESULTS)],
     ...exercises.flatMap(ownExerciseFiles),
+  ]);
+}
+
+/** Students never get this archive, so it has the whole folder of a teacher's own exercise. The package has those of the course. */
+function ownExerciseFiles(found: FoundExercise): [path: string, content: string | Buffer][] {
+  const { folder, name } = found;
+  if (isOfCourse(found)) return [];
+  return folderFiles(folder).map((file) => [
+    `exercises/${name}/${file.replaceAll(sep, '/')}`,
+    readFileSync(join(folder, file)),
   ]);
 }
 

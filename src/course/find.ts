@@ -1,4 +1,4 @@
-import { existsSync, globSync, realpathSync } from 'node:fs';
+import { existsSync, globSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ContractError, PROJECT } from '../kernel/registry.ts';
@@ -14,9 +14,20 @@ export interface FoundExercise {
   /** The folder's name, `3.1-reliable-link`: also that of the learner's file. */
   readonly name: string;
   readonly solution: string;
-  /** In a page without solutions, the file at `solution` has open holes and cannot run. This has what they use. */
-  readonly withheld?: { readonly uses: readonly string[] };
+  /** Where students get no solution, the file at `solution` has open holes and cannot run. */
+  readonly withheld?: Withheld;
   readonly handout: string;
+}
+
+/** In the folder of an exercise that was handed out without its solution. */
+export const WITHHELD_FILE = 'withheld.json';
+
+/** What the solution uses besides its arguments, which a learner's file may use too. */
+export interface Withheld {
+  /** Global names and modules of Node.js. */
+  readonly names: readonly string[];
+  /** Sources of crosscore, relative to its folder and with `/`. */
+  readonly sources: readonly string[];
 }
 
 /** The folders of all exercises, in the order of the syllabus. */
@@ -38,7 +49,9 @@ export async function exerciseIn(folder: string): Promise<FoundExercise> {
   const exercise: Exercise = exported?.rungs ? { mistakes: [], ...exported } : exported;
   const wrong = malformed(exercise, name);
   if (wrong) throw new ContractError(`${path}: ${wrong}.`);
-  return { exercise, folder, name, solution, handout };
+  const found = { exercise, folder, name, solution, handout };
+  const withheld = join(folder, WITHHELD_FILE);
+  return existsSync(withheld) ? { ...found, withheld: JSON.parse(readFileSync(withheld, 'utf8')) } : found;
 }
 
 /** An error in one line, with the first place in `folder` that its stack names. */

@@ -1,5 +1,5 @@
 /** What a starter repository and an autograder archive have in common. */
-import { globSync, readFileSync, statSync } from 'node:fs';
+import { globSync, statSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { PROJECT } from '../io/paths.mjs';
 import type { FoundExercise } from './find.ts';
@@ -11,13 +11,10 @@ export function isOfCourse({ folder }: FoundExercise): boolean {
   return folder.startsWith(join(PROJECT, 'labs', sep));
 }
 
-/** The files of a teacher's own exercise, where the commands find them. The package has those of the course. */
-export function ownExerciseFiles(found: FoundExercise): [path: string, content: string | Buffer][] {
-  const { folder, name } = found;
-  if (isOfCourse(found)) return [];
-  return globSync('**', { cwd: folder, exclude: (path) => path.endsWith('node_modules') })
-    .filter((file) => statSync(join(folder, file)).isFile())
-    .map((file) => [`exercises/${name}/${file.replaceAll(sep, '/')}`, readFileSync(join(folder, file))]);
+/** Returns the paths of all files below a folder, relative to it. */
+export function folderFiles(folder: string): string[] {
+  const paths = globSync('**', { cwd: folder, exclude: (path) => path.endsWith('node_modules') });
+  return paths.filter((path) => statSync(join(folder, path)).isFile()).sort();
 }
 
 export function json(value: object): string {

@@ -25,15 +25,29 @@ import { toJavaScript } from './to-javascript.ts';
 const PRIMITIVES = ['layout', 'pause', 'wait'].map((name) => join(PROJECT, `src/atomics/${name}.ts`));
 
 /** What a solution uses besides its arguments, which a learner's file may then use too. */
-export function usesOf(solution: string): string[] {
+export function usesOf({ solution, withheld }: FoundExercise): string[] {
+  if (withheld) return [...withheld.names, ...withheld.sources.map((source) => join(PROJECT, source))];
   return foreignIn(parsed(solution)).map(({ what }) => what);
 }
 
+/** Returns the file and the learner's modules that it imports, without running any of them. */
+export function learnerModules({ solution }: FoundExercise, path: string): string[] {
+  const files = new Set([path]);
+  for (const file of files) {
+    try {
+      for (const imported of ownImports(parsed(file), dirname(solution))) files.add(imported.path);
+    } catch (error) {
+      if (!(error instanceof FaultyFile)) throw error; // the grader reports a faulty file
+    }
+  }
+  return [...files];
+}
+
 /** By URL: the JavaScript to run for the file and for the learner's modules. @throws FaultyFile if one breaks a rule. */
-export function sourcesOf({ exercise, solution, withheld }: FoundExercise, path: string): Map<string, string> {
+export function sourcesOf(found: FoundExercise, path: string): Map<string, string> {
+  const { exercise, solution } = found;
   const isKernel = exercise.writes === 'subject';
-  const given = withheld?.uses ?? usesOf(solution);
-  const allowed = new Set([...given, ...(isKernel ? PRIMITIVES : [])]);
+  const allowed = new Set([...usesOf(found), ...(isKernel ? PRIMITIVES : [])]);
   const files = new Set([path]);
   const sources = new Map<string, string>();
   for (const file of files) {

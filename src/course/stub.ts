@@ -16,10 +16,20 @@ export interface Solution {
  * @throws MarkerError
  */
 export function stubOf(id: string, solution: Solution, to: string | null): string {
-  return filled(solution, to, ({ marker, indent, what }) => {
-    if (marker === 'omit') return `${indent}// ${what}\n`;
-    return `${indent}throw new Error('${TODO}${id}: ${what.replaceAll(/['\\]/g, '\\$&')}');\n`;
+  return filled(solution, to, (hole) => openHole(id, hole));
+}
+
+/** Returns a solution.ts whose holes are open. It keeps its markers, so it gives the same stub. @throws MarkerError */
+export function withOpenHoles(id: string, solution: Solution): string {
+  return filled(solution, null, (hole) => {
+    const { marker, indent, what } = hole;
+    return `${indent}// #${marker} ${what}\n${openHole(id, hole)}${indent}// #end\n`;
   });
+}
+
+function openHole(id: string, { marker, indent, what }: Hole): string {
+  if (marker === 'omit') return `${indent}// ${what}\n`;
+  return `${indent}throw new Error('${TODO}${id}: ${what.replaceAll(/['\\]/g, '\\$&')}');\n`;
 }
 
 /** The same with everything written. @throws MarkerError */

@@ -88,36 +88,32 @@ describeInBrowser("the course's page", ({ folder, visit }) => {
     expect(await exercise(cwd, 'page', '0.1')).toMatchObject({ code: 2 });
   });
 
-  test(
-    "it has a teacher's own exercise, and rejects --no-solutions if the grader runs the solution",
-    LONG,
-    async () => {
-      const declaration = (expected: string): string => `import { caseStage, defineExercise } from 'crosscore/exercise';
+  test("it has a teacher's own exercise, and needs --own-solutions if the grader runs the solution", LONG, async () => {
+    const declaration = (expected: string): string => `import { caseStage, defineExercise } from 'crosscore/exercise';
 import solution from './solution.ts';
 export default defineExercise({ id: '20.1', title: 'Double', task: 'Double it.', minutes: 1, writes: 'program', hints: ['Add.'],
   stages: [caseStage({ name: 'two', property: 'It doubles.', check: ({ double }) => (double(2) === ${expected} ? null : 'No.') })] });`;
-      const cwd = temporaryFolder({
-        'exercises/20.1-double/exercise.ts': declaration('solution.double(2)'),
-        'exercises/20.1-double/solution.ts':
-          'export default {\n  double(x) {\n    // #hole double it\n    return 2 * x;\n    // #end\n  },\n};\n',
-        'exercises/20.1-double/README.md': `# 20.1 Double
+    const cwd = temporaryFolder({
+      'exercises/20.1-double/exercise.ts': declaration('solution.double(2)'),
+      'exercises/20.1-double/solution.ts':
+        'export default {\n  double(x) {\n    // #hole double it\n    return 2 * x;\n    // #end\n  },\n};\n',
+      'exercises/20.1-double/README.md': `# 20.1 Double
 
 <img width=9 src="a%20b.svg"> ![](a%20b.svg) ![](lost.png) [Slides](slides.pdf) <!-- for teachers only -->
 `,
-        'exercises/20.1-double/a b.svg': '<svg xmlns="http://www.w3.org/2000/svg"/>',
-      });
-      const written = await exercise(cwd, 'page', 'own.html', 'exercises/20.1-double');
-      expect(written.text.replaceAll(/\s+/g, ' ')).toContain('handout of 20.1 refers to: lost.png and slides.pdf.');
-      expect(contentOf(join(cwd, 'own.html'))).not.toContain('forteachersonly');
-      await visit(pathToFileURL(join(cwd, 'own.html')).href, {}, async (page) => {
-        expect(await grade(page, 'export default { double: (x) => x + x };')).toMatch(/^Passed/);
-        expect(await grade(page, 'export default { double: (x) => x };')).toBe('two: failed. No.');
-        expect(await page.locator('.prose img[src^="data:image/svg"]').count()).toBe(2);
-      });
-      const { text } = await exercise(cwd, 'page', 'own.html', 'exercises/20.1-double', '--no-solutions');
-      expect(text.replaceAll(/\s+/g, ' ')).toContain('solution.ts');
-    },
-  );
+      'exercises/20.1-double/a b.svg': '<svg xmlns="http://www.w3.org/2000/svg"/>',
+    });
+    const written = await exercise(cwd, 'page', 'own.html', 'exercises/20.1-double', '--own-solutions');
+    expect(written.text.replaceAll(/\s+/g, ' ')).toContain('handout of 20.1 refers to: lost.png and slides.pdf.');
+    expect(contentOf(join(cwd, 'own.html'))).not.toContain('forteachersonly');
+    await visit(pathToFileURL(join(cwd, 'own.html')).href, {}, async (page) => {
+      expect(await grade(page, 'export default { double: (x) => x + x };')).toMatch(/^Passed/);
+      expect(await grade(page, 'export default { double: (x) => x };')).toBe('two: failed. No.');
+      expect(await page.locator('.prose img[src^="data:image/svg"]').count()).toBe(2);
+    });
+    const { text } = await exercise(cwd, 'page', 'own.html', 'exercises/20.1-double');
+    expect(text.replaceAll(/\s+/g, ' ')).toContain('solution.ts');
+  });
 
   test('a syntax error is marked on its line', LONG, async () => {
     await visit(address, {}, async (page) => {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { MAX_SECONDS } from '../../src/course/judge.ts';
-import { PROJECT } from '../../src/io/paths.mjs';
+import { importUrl, PROJECT } from '../../src/io/paths.mjs';
 import { temporaryFolder } from '../temporary-folder.ts';
 
 /** Like a thread at a breakpoint, it uses no CPU time for longer than the grader's limit. */
@@ -20,10 +20,15 @@ export default {
   },
 };`;
 
+/** A checkout's workspace is not the test's to use, and a debugger cannot reach the process of --file. */
+const JUDGE = `import { exerciseFolders, exerciseIn } from '${importUrl(join(PROJECT, 'src/course/find.ts'))}';
+import { judge } from '${importUrl(join(PROJECT, 'src/course/judge.ts'))}';
+const found = await exerciseIn(exerciseFolders()[0]);
+const { results } = await judge(found, import.meta.dirname + '/mine.ts', { effort: 'quick' }, () => {});
+console.log(results.at(-1).outcome.verdict);`;
+
 test('with the inspector on, the grader waits for a thread that is paused', async () => {
-  const cwd = temporaryFolder({ 'mine.ts': PROGRAM });
-  const command = [join(PROJECT, 'src/cli/crosscore.mjs'), 'exercise', '0.1', '--quick', '--file', 'mine.ts'];
-  const options = { cwd, env: { ...process.env, INIT_CWD: cwd, npm_lifecycle_event: undefined } };
-  const { stdout } = await promisify(execFile)(process.execPath, ['--inspect=127.0.0.1:0', ...command], options);
-  expect(stdout).toContain('Passed.');
+  const cwd = temporaryFolder({ 'mine.ts': PROGRAM, 'judge.mjs': JUDGE });
+  const { stdout } = await promisify(execFile)(process.execPath, ['--inspect=127.0.0.1:0', 'judge.mjs'], { cwd });
+  expect(stdout.trim()).toBe('pass');
 });

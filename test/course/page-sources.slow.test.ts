@@ -20,7 +20,8 @@ import x from './missing.ts'\`;
 export default (secretly) => {\n// #hole double it\nreturn 2 * secretly;\n// #end\n};\n`,
   });
   const exercises = [await exerciseIn(join(folder, '20.1-double'))];
-  return (await graderScript(exercises, sourcesFor(exercises, false), false)).script;
+  const solutions = { ofCourse: false, ofTeacher: false };
+  return (await graderScript(exercises, sourcesFor(exercises, solutions), solutions)).script;
 }
 
 test('a hint stays as it is, and the mistakes go', { timeout: TIMEOUT_MS }, async () => {

@@ -10,6 +10,7 @@ import { playPage } from '../../check/play/write/play-page.ts';
 import { programsFor } from '../../check/programs-for.ts';
 import { counterexamplePage } from '../../course/counterexample/page.ts';
 import { exerciseFolders, exerciseIn, type FoundExercise } from '../../course/find.ts';
+import { judgeIsolated } from '../../course/grade/file-process.ts';
 import { judge } from '../../course/judge.ts';
 import { plannedOf } from '../../course/puzzle.ts';
 import { puzzlePage } from '../../course/puzzle-page.ts';
@@ -95,7 +96,9 @@ async function playCounterexample(found: FoundExercise, args: Arguments): Promis
     throw new UsageError(`The grader chooses the program and schedule of a counterexample. Drop --${unused}.`);
   const file = learnerFile(found, new Workspace(join(WORK_FOLDER, 'workspace')), args.text('file'));
   const path = pathFor(found.name, args);
-  const { results, playable } = await judge(found, file, { effort: 'default' }, () => {});
+  // A file that is named may be a student's.
+  const judgeFile = args.text('file') === undefined ? judge : judgeIsolated;
+  const { results, playable } = await judgeFile(found, file, { effort: 'default' }, () => {});
   const { rung, outcome } = results[results.length - 1];
   if (outcome.verdict === 'pass')
     throw new UsageError(`${toCaller(file)} passes, so there is no counterexample to play.`);

@@ -22,8 +22,13 @@ export const ASSIGNMENT_FLAGS = {
   exercises: EXERCISES_FLAG,
 } as const satisfies Flags;
 
+export const OWN_SOLUTIONS_FLAG = {
+  type: 'boolean',
+  what: 'also hand out the solutions of your own exercises',
+} as const;
+
 export const PUBLIC_SOLUTIONS =
-  'The reference solutions and the answers are public: they are part of crosscore, and any student can read them.';
+  "The solutions and answers of crosscore's exercises are public, and any student can read them.";
 
 const PACKED = 'vendor/crosscore.tgz';
 

@@ -8,6 +8,7 @@ import { keepFirstAnswer } from '../../course/challenge/first-answer.ts';
 import { type Climb, replayOf } from '../../course/climb.ts';
 import { counterexamplePage } from '../../course/counterexample/page.ts';
 import { exerciseIn, type FoundExercise } from '../../course/find.ts';
+import { judgeIsolated } from '../../course/grade/file-process.ts';
 import { type JudgeOptions, judge } from '../../course/judge.ts';
 import type { Judgement } from '../../course/judgement.ts';
 import { coursePage, type Link } from '../../course/page.ts';
@@ -49,7 +50,7 @@ export async function judgeExercise(output: Output, judged: Judged, options: Jud
   showNext(0);
   let done = 0;
   const answer = found.exercise.challenge && workspace ? readAnswer(found, path) : null;
-  const judgement = await judge(found, path, options, (result) => {
+  const judgement = await (workspace ? judge : judgeIsolated)(found, path, options, (result) => {
     output.progress.end();
     printRung(output, result);
     if (result.outcome.verdict === 'pass') showNext(++done);

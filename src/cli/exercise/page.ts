@@ -1,4 +1,5 @@
 /** `npm run exercise -- page FILE.html`: writes the course as one web page. */
+import { isOfCourse } from '../../course/handed-out.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { counted, listed } from '../../io/counted.ts';
 import { writePage } from '../../io/write-page.ts';
@@ -7,13 +8,14 @@ import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import { paragraph } from '../terminal/output-text.ts';
-import { PUBLIC_SOLUTIONS } from './assignment.ts';
+import { OWN_SOLUTIONS_FLAG, PUBLIC_SOLUTIONS } from './assignment.ts';
 import { EXERCISES_FLAG } from './choose.ts';
 import { pageContents } from './page-contents.ts';
 import { showsSolutions } from './starter-repository.ts';
 
 const FLAGS = {
-  'no-solutions': { type: 'boolean', what: "leave out the reference solutions and the handouts' answers" },
+  'no-solutions': { type: 'boolean', what: "leave out the solutions and answers of crosscore's exercises and labs" },
+  'own-solutions': { ...OWN_SOLUTIONS_FLAG, what: `${OWN_SOLUTIONS_FLAG.what}, and the answers in their handouts` },
   exercises: EXERCISES_FLAG,
 } as const satisfies Flags;
 
@@ -39,8 +41,8 @@ async function run(args: Arguments): Promise<number> {
   const { browserCourse } = await import('../../course/browser/write/course-page.ts');
   const { recordedRuns } = await import('./recorded-runs.ts');
   const records = await Promise.all(labs.map(recordedRuns));
-  const hasSolutions = !args.has('no-solutions') && showsSolutions();
-  const { text, omitted } = await browserCourse({ exercises, records, lessons, isWhole, hasSolutions });
+  const solutions = { ofCourse: !args.has('no-solutions') && showsSolutions(), ofTeacher: args.has('own-solutions') };
+  const { text, omitted } = await browserCourse({ exercises, records, lessons, isWhole, solutions });
   const path = fromCaller(typed);
   writePage(path, text);
 
@@ -48,17 +50,23 @@ async function run(args: Arguments): Promise<number> {
   const size = `${(Buffer.byteLength(text) / 1e6).toFixed(1)} MB`;
   const counts = Object.entries({ lesson: lessons.length, lab: records.length, exercise: exercises.length });
   const parts = counts.filter(([, count]) => count > 0).map(([kind, count]) => counted(count, kind));
-  const contents = `${listed(parts)}, ${hasSolutions ? 'with' : 'without'} solutions`;
+  const hasPublic = records.length > 0 || exercises.some(isOfCourse);
+  const contents = hasPublic ? `${listed(parts)}, ${solutions.ofCourse ? 'with' : 'without'} solutions` : listed(parts);
   paragraph(
     output,
     `Wrote ${toCaller(path)}: ${contents}, ${size}. Open it in a browser, or put it on any web server.`,
   );
+  if (!exercises.every(isOfCourse))
+    paragraph(
+      output,
+      `It ${solutions.ofTeacher ? 'includes' : 'leaves out'} the solutions and answers of your own exercises.`,
+    );
   for (const { id, addresses } of omitted) {
     const advice = 'A link needs a web address, and an image must be a local file.';
     paragraph(output, `The page lacks what the handout of ${id} refers to: ${listed(addresses)}. ${advice}`, 'yellow');
   }
   paragraph(output, `To grade what students download from it: ${commandLine('exercise', 'grade DIR')}`);
-  if (!hasSolutions) paragraph(output, PUBLIC_SOLUTIONS);
+  if (hasPublic && !solutions.ofCourse) paragraph(output, PUBLIC_SOLUTIONS);
   await output.flush();
   return EXIT.done;
 }

@@ -18,7 +18,7 @@ const SIGNS = { 1: '-', 0: ' ', [-1]: '+' } as const;
 const COLOURS = { 1: 'red', 0: 'reset', [-1]: 'green' } as const;
 
 export function showSolution(output: Output, found: FoundExercise, workspace: Workspace): void {
-  if (!showsSolutions())
+  if (!showsSolutions() || found.withheld)
     throw new UsageError(`--solution is off in this assignment. Try ${exerciseCommand(found, '--hint')}.`);
   output.line(`Solution: ${toCaller(found.solution)}`);
   const path = workspace.fileOf(found);

@@ -3,9 +3,10 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { isOfCourse } from '../../course/handed-out.ts';
 import { starterFiles } from '../../course/starter.ts';
 import { commandLine } from '../../io/command-line.ts';
-import { counted } from '../../io/counted.ts';
+import { counted, listed } from '../../io/counted.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import { writeWhole } from '../../io/write.ts';
 import type { Arguments } from '../terminal/arguments.ts';
@@ -13,15 +14,22 @@ import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import { paragraph } from '../terminal/output-text.ts';
-import { ASSIGNMENT_FLAGS, assignedExercises, PUBLIC_SOLUTIONS, withPackage } from './assignment.ts';
+import {
+  ASSIGNMENT_FLAGS,
+  assignedExercises,
+  OWN_SOLUTIONS_FLAG,
+  PUBLIC_SOLUTIONS,
+  withPackage,
+} from './assignment.ts';
 
 export const starter = {
   summary: 'write a template repository for an assignment',
   usage: 'starter DIR EXERCISE… [flags]',
-  flags: ASSIGNMENT_FLAGS,
+  flags: { ...ASSIGNMENT_FLAGS, 'own-solutions': OWN_SOLUTIONS_FLAG },
   examples: ['starter ../homework-3 3.1 4.3'],
   notes: [
     'The repository has the stubs, the handouts without their answers, and a workflow that grades each push. In it, --solution is off.',
+    'Of your own exercises, it has only the files that the grader names or the handout links to, and no solution.',
     PUBLIC_SOLUTIONS,
   ],
   run,
@@ -36,7 +44,12 @@ async function run(args: Arguments): Promise<number> {
   if (existsSync(folder) && (!statSync(folder).isDirectory() || readdirSync(folder).some((name) => name !== '.git')))
     throw new UsageError(`${typed} exists and is not an empty folder. Name a new one.`);
 
+  // The other subcommands start faster without the bundler.
+  const { studentExercise } = await import('../../course/student-exercise.ts');
+  const own = exercises.filter((found) => !isOfCourse(found));
+  const handedOut = await Promise.all(own.map((found) => studentExercise(found, args.has('own-solutions'))));
   const files = withPackage(args, (dependency) => starterFiles(exercises, dependency));
+  for (const [path, content] of handedOut.flatMap((exercise) => [...exercise.files])) files.set(path, content);
   for (const [path, content] of files) writeWhole(join(folder, path), content);
   const git = (...words: string[]): boolean => spawnSync('git', words, { cwd: folder }).status === 0;
   const isTracked = git('init', '--initial-branch=main') && git('add', '--force', '--', ...files.keys());
@@ -54,7 +67,11 @@ async function run(args: Arguments): Promise<number> {
     'Then push it to GitHub, and check "Template repository" in its settings. Each student creates a private repository from it with "Use this template".',
   );
   output.line();
-  paragraph(output, PUBLIC_SOLUTIONS);
+  for (const [at, { exercise }] of own.entries()) {
+    const leftOut = [...(args.has('own-solutions') ? [] : ['the solution']), ...handedOut[at].leftOut];
+    if (leftOut.length > 0) paragraph(output, `Of ${exercise.id}, the repository leaves out ${listed(leftOut)}.`);
+  }
+  if (exercises.some(isOfCourse)) paragraph(output, PUBLIC_SOLUTIONS);
   await output.flush();
   return EXIT.done;
 }

@@ -1,15 +1,13 @@
 /** `exercise ID --threads`: runs a node program that has passed on real threads, and prints what was measured. */
-import { realpathSync } from 'node:fs';
 import { LOAD_WINDOW_MS } from '../../course/busy-machine.ts';
-import type { OnThreads, ThreadResult } from '../../course/exercise.ts';
-import { faultIn } from '../../course/fault-in.ts';
+import type { OnThreads } from '../../course/exercise.ts';
 import type { FoundExercise } from '../../course/find.ts';
-import { sourcesOf } from '../../course/load.ts';
+import { runIsolatedOnThreads } from '../../course/grade/file-process.ts';
+import { runOnRealThreads } from '../../course/run-on-threads.ts';
 import { significant } from '../../io/quantity.ts';
 import { table } from '../../io/table.ts';
 import { sampleOtherLoad } from '../../machine/environment/other-load.ts';
 import { loadWarning } from '../../machine/environment/warnings.ts';
-import { NodeFailed } from '../../net/workers/network.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
 import { paint, paragraph, type TextOutput } from '../terminal/output-text.ts';
 
@@ -25,22 +23,23 @@ export function threadsOf({ exercise }: FoundExercise): OnThreads {
   );
 }
 
-/** @returns the exit code. */
-export async function runExerciseOnThreads(output: TextOutput, found: FoundExercise, path: string): Promise<number> {
-  const { property, run } = threadsOf(found);
+/** @param isIsolated - the file may be a student's. @returns the exit code. */
+export async function runExerciseOnThreads(
+  output: TextOutput,
+  found: FoundExercise,
+  path: string,
+  isIsolated = false,
+): Promise<number> {
+  const { property } = threadsOf(found);
   output.line();
   output.line(paint(output, 'bold', 'On real threads'));
   const busy = loadWarning(Math.round(100 * ((await sampleOtherLoad(undefined, LOAD_WINDOW_MS)) ?? 0)));
   if (busy) paragraph(output, `${busy.message} Times may be far too long, and timeouts may expire.`, 'yellow');
-  let result: ThreadResult;
-  try {
-    result = await run({ path: realpathSync(path), sources: sourcesOf(found, path) }); // sources are by real path
-  } catch (error) {
-    if (!(error instanceof NodeFailed)) throw error;
-    // Without a line of the file, the thread may only have been too slow.
-    const fault = faultIn(path, error);
-    paragraph(output, fault ? fault.message : `Inconclusive: ${error.message}`, fault ? 'red' : 'yellow');
-    return fault ? EXIT.incorrect : EXIT.inconclusive;
+  const result = await (isIsolated ? runIsolatedOnThreads : runOnRealThreads)(found, path);
+  if ('isFault' in result) {
+    const { isFault, message } = result;
+    paragraph(output, isFault ? message : `Inconclusive: ${message}`, isFault ? 'red' : 'yellow');
+    return isFault ? EXIT.incorrect : EXIT.inconclusive;
   }
   const { outcome, threads, isOversubscribed } = result;
   paragraph(

@@ -44,8 +44,6 @@ export interface PageExercise extends ShownExercise, PageDocument, Pick<Exercise
   readonly stub: string;
   /** `null`: solutions are off. */
   readonly solution: string | null;
-  /** If they are off: what the solution uses besides its arguments. */
-  readonly withheld?: { readonly uses: readonly string[] };
   readonly puzzles: PagePuzzles | null;
 }
 
@@ -103,7 +101,6 @@ export interface GraderSystem {
 
 export interface GradeRequest extends Pick<PageExercise, 'name' | 'folder'> {
   readonly text: string;
-  readonly withheld: PageExercise['withheld'];
 }
 
 export type GradeReport =

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { PROJECT } from '../../io/paths.mjs';
-import type { Student } from './class-files.ts';
+import type { Student, StudentFile } from './class-files.ts';
 
 /** Answers come in any format, from Markdown to a photo, so this lists what cannot have them. */
 const WITHOUT_ANSWERS: readonly RegExp[] = [
@@ -20,16 +20,18 @@ const TEMPLATE = /^(?:.*\/)?(?=(?:handouts\/\d[^/]*\.md|exercises\/[^/]+\/exerci
 
 const TEMPLATE_FILE = /^(?:README\.md$|handouts\/(?:figures\/|\d[^/]*\.md$)|exercises\/[^/]+\/README\.md$)/;
 
-/** Returns their paths below the folder of the class. What was handed out is recognized by its path alone. */
+/** Returns their paths below the folder of the class. What was handed out counts only if it is a handout and has changed. */
 export function answerDocuments({ files }: Student): string[] {
   const roots = (marker: RegExp): string[] => [...new Set(files.flatMap(({ path }) => marker.exec(path)?.[0] ?? []))];
   const checkouts = roots(CHECKOUT);
   const templates = roots(TEMPLATE);
+  const isHandedOut = ({ path, isEditedHandout = false }: StudentFile): boolean =>
+    relativePaths(checkouts, path).some((relative) => isCheckoutFile(relative, isEditedHandout)) ||
+    (!isEditedHandout && relativePaths(templates, path).some((relative) => TEMPLATE_FILE.test(relative)));
   return files
     .filter(({ content, written }) => content === null && written === undefined)
     .filter(({ path }) => !WITHOUT_ANSWERS.some((pattern) => pattern.test(path)))
-    .filter(({ path }) => !relativePaths(checkouts, path).some(isCheckoutFile))
-    .filter(({ path }) => !relativePaths(templates, path).some((relative) => TEMPLATE_FILE.test(relative)))
+    .filter((file) => !isHandedOut(file))
     .map(({ origin }) => origin);
 }
 
@@ -37,7 +39,8 @@ function relativePaths(roots: readonly string[], path: string): string[] {
   return roots.filter((root) => path.startsWith(root)).map((root) => path.slice(root.length));
 }
 
-function isCheckoutFile(path: string): boolean {
+function isCheckoutFile(path: string, isEditedHandout: boolean): boolean {
+  if (isEditedHandout && path.startsWith('labs/')) return false;
   // A student may save answers beside a handout or a report.
   if (/^(?:labs|docs|reports)\//.test(path)) return existsSync(join(PROJECT, path));
   return /^(?:(?:src|bench|dist|scripts|test)\/|(?:README|CHANGELOG|CONTRIBUTING)\.md$)/.test(path);

@@ -8,6 +8,7 @@ import { PROJECT } from '../../io/paths.mjs';
 import { UnreadableFile } from '../../io/user-file.ts';
 import type { FoundExercise } from '../find.ts';
 import type { Written } from '../written-answers.ts';
+import { HANDOUT, isEditedHandout } from './edited-handouts.ts';
 import { isNamedFor, SOURCE, withoutExercise } from './file-names.ts';
 import { areFromCanvas, platformName } from './platform-names.ts';
 import { isWrittenFile, readWritten } from './written-files.ts';
@@ -21,6 +22,8 @@ export interface StudentFile {
   readonly content: Buffer | UnreadableFile | null;
   /** Only for a file with written answers. `null`: it is damaged. */
   readonly written?: Written | null | undefined;
+  /** It has the path of a handout, but not its text. */
+  readonly isEditedHandout?: boolean | undefined;
 }
 
 export interface Student {
@@ -47,14 +50,14 @@ export async function classFiles(
   exercises: readonly FoundExercise[],
   isSingle: boolean,
 ): Promise<ClassFiles> {
-  const all = await entriesIn(root);
+  const all = await entriesIn(root, exercises);
   const ignored = all.filter(({ parts }) => parts.includes('..')).map(({ origin }) => origin);
   const inside = all.filter(({ parts }) => !parts.includes('..'));
   const byStudent = new Map<string, StudentFile[]>();
-  const add = (name: string, parts: readonly string[], { origin, content, written }: Entry): void => {
+  const add = (name: string, parts: readonly string[], { origin, content, written, isEditedHandout }: Entry): void => {
     const key = name.normalize(); // macOS decomposes accents
     if (!byStudent.has(key)) byStudent.set(key, []);
-    byStudent.get(key)?.push({ path: parts.join('/'), origin, content, written });
+    byStudent.get(key)?.push({ path: parts.join('/'), origin, content, written, isEditedHandout });
   };
   if (isSingle || (isSubmission(inside, exercises) && !isClass(inside, exercises))) {
     const name = basename(root).replace(ARCHIVE, '');
@@ -80,7 +83,7 @@ export async function classFiles(
 }
 
 /** Nothing is unpacked to the disk, so the names in an archive can do no harm. */
-async function entriesIn(root: string): Promise<Entry[]> {
+async function entriesIn(root: string, exercises: readonly FoundExercise[]): Promise<Entry[]> {
   const entries: Entry[] = [];
   const isFile = statSync(root).isFile();
   const partsOf = (path: string): string[] => {
@@ -93,10 +96,16 @@ async function entriesIn(root: string): Promise<Entry[]> {
     entries.push({ parts, origin: parts.join('/'), content, written });
   };
   const isSource = (path: string): boolean => SOURCE.test(path) && !isPartOfCrosscore(partsOf(path));
-  const isWanted = (path: string): boolean => isSource(path) || isWrittenFile(basename(path));
+  const isWanted = (path: string): boolean => isSource(path) || isWrittenFile(basename(path)) || HANDOUT.test(path);
   /** By the innermost archive: a small one can unpack to any size. */
   const unpackedBytes = new Map<string, number>();
   for await (const { path, content } of handedIn(root, (skipped) => add(skipped, null), isWanted)) {
+    if (HANDOUT.test(path)) {
+      const parts = partsOf(path);
+      const origin = parts.join('/');
+      entries.push({ parts, origin, content: null, isEditedHandout: isEditedHandout(origin, content, exercises) });
+      continue;
+    }
     if (isWrittenFile(basename(path))) {
       add(path, null, readWritten(basename(path), content));
       continue;

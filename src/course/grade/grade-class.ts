@@ -34,10 +34,10 @@ export async function gradeClass(tasks: readonly Task[], options: ClassOptions):
     return signal.aborted ? interrupted(found) : runStages(found, submitted, options);
   };
 
-  /** A failure counts only if the reference solution passes that stage, on this machine and with these limits. */
+  /** A failure counts only if the reference solution passes that stage, on this machine and with these limits. A template repository may lack it. */
   const references = new Map<FoundExercise, Promise<Run>>();
   const confirmed = async (found: FoundExercise, attempt: Run): Promise<Run> => {
-    if (attempt.status !== 'failed') return attempt;
+    if (attempt.status !== 'failed' || found.withheld) return attempt;
     if (!references.has(found)) references.set(found, run(found, null));
     const reference = (await references.get(found)) as Run;
     if (attempt.stages.every(({ status }, at) => status !== 'failed' || reference.stages[at].status === 'passed'))

@@ -75,8 +75,8 @@ export class Attempt {
 
   async #start({ frames, maxSeconds }: CourseData): Promise<void> {
     script ??= unpack('grader').blob();
-    const { name, folder, withheld } = this.#exercise;
-    const first = { script: await script, request: { name, folder, text: this.text, withheld } };
+    const { name, folder } = this.#exercise;
+    const first = { script: await script, request: { name, folder, text: this.text } };
     if (this.hasEnded) return;
     this.#frame = new Frame({ title: 'Grader', script: frames.sandbox }, () => first, this.#receive.bind(this));
     this.#frame.root.hidden = true;

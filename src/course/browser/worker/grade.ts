@@ -9,7 +9,7 @@ import { takeUsed } from './unavailable.ts';
 
 type Post = (report: GradeReport) => void;
 
-export async function grade({ name, folder, text, withheld }: GradeRequest, post: Post): Promise<void> {
+export async function grade({ name, folder, text }: GradeRequest, post: Post): Promise<void> {
   const path = `${ROOT}/workspace/${name}.ts`;
   FILES.set(path, text);
   const found = await exerciseIn(folder);
@@ -32,11 +32,7 @@ export async function grade({ name, folder, text, withheld }: GradeRequest, post
     } else post(message);
   };
   const exercise = { ...withWatchedMeasurements(found.exercise, post), rungs };
-  await judgeStages(
-    { ...found, exercise, ...(withheld && { withheld }) },
-    { path, effort: 'default', isGrading: false },
-    report,
-  );
+  await judgeStages({ ...found, exercise }, { path, effort: 'default', isGrading: false }, report);
 }
 
 /** Once a trial has used something unavailable, the stage lets the later ones run. `grade` reports it as left. */

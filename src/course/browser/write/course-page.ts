@@ -1,7 +1,7 @@
 /** Writes the course as one HTML file, which needs neither Node.js nor a network. */
 
 import { readFileSync } from 'node:fs';
-import { basename, isAbsolute, join } from 'node:path';
+import { basename, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { playData } from '../../../check/play/write/play-data.ts';
 import { renderDocument } from '../../../io/html/document.ts';
@@ -16,14 +16,13 @@ import { exerciseFolders, type FoundExercise } from '../../find.ts';
 import { isOfCourse } from '../../handed-out.ts';
 import { MAX_SECONDS } from '../../judge.ts';
 import { type Lesson, lessonPrograms } from '../../lessons.ts';
-import { usesOf } from '../../load.ts';
 import { SHEETS } from '../../page.ts';
 import { labsWithQuestions, questionsOf } from '../../predict/find.ts';
 import { type FoundPuzzle, plannedOf } from '../../puzzle.ts';
 import { solvedStub } from '../../stub.ts';
 import type { CourseData, PageExercise, PageLab, PageLesson, PagePuzzles } from '../data.ts';
 import { BROWSER, bundle, quoted, type Sources } from './bundle.ts';
-import { graderScript, sourcesFor, stubFor } from './grader-script.ts';
+import { graderScript, hasSolution, type Solutions, sourcesFor, stubFor } from './grader-script.ts';
 import { Handouts } from './handouts.ts';
 import { licences } from './licences.ts';
 import type { RecordedRuns } from './recorded-figures.ts';
@@ -48,7 +47,7 @@ export interface Course {
   readonly lessons: readonly Lesson[];
   /** Otherwise the page is an assignment, without the course's outline. */
   readonly isWhole: boolean;
-  readonly hasSolutions: boolean;
+  readonly solutions: Solutions;
 }
 
 export interface CoursePage {
@@ -64,12 +63,12 @@ interface Omission {
 
 /** @throws ContractError if solutions are off, but a grader needs one. */
 export async function browserCourse(course: Course): Promise<CoursePage> {
-  const { hasSolutions } = course;
+  const { solutions } = course;
   const exercises = inSuggestedOrder(course.exercises, ({ exercise }) => exercise.id);
-  const sources = sourcesFor(exercises, hasSolutions);
+  const sources = sourcesFor(exercises, solutions);
   const pageBundle = (entry: string) => bundle(entry, sources, { minify: true });
   const bundles = await Promise.all([
-    graderScript(exercises, sources, hasSolutions),
+    graderScript(exercises, sources, solutions),
     pageBundle(`import ${quoted(BROWSER, 'page/main.ts')};`),
     pageBundle(`import ${quoted(BROWSER, 'frames/sandbox.ts')};`),
     pageBundle(schedulerEntry(exercises, course.lessons)),
@@ -136,7 +135,7 @@ start(
 }
 
 async function handoutsOf(
-  { exercises, records, lessons, isWhole, hasSolutions }: Course,
+  { exercises, records, lessons, isWhole, solutions }: Course,
   sources: Sources,
 ): Promise<Pick<CourseData, 'exercises' | 'labs' | 'lessons' | 'documents'> & Pick<CoursePage, 'omitted'>> {
   const recorded = labsWithQuestions().flatMap((lab) => records.find(({ real }) => real.lab.name === lab) ?? []);
@@ -151,9 +150,9 @@ async function handoutsOf(
   // Labs come first: without solutions, only they add source files, which other handouts may then link to.
   const labs: PageLab[] = [];
   for (const [at, record] of recorded.entries())
-    labs.push(await recordedLab(questions[at], record, handouts, hasSolutions));
-  const shown = exercises.map((found) => pageExercise(found, handouts, sources, hasSolutions));
-  const options = { hasSolutions, linksSources: false };
+    labs.push(await recordedLab(questions[at], record, handouts, solutions.ofCourse));
+  const shown = exercises.map((found) => pageExercise(found, handouts, sources, hasSolution(found, solutions)));
+  const options = { hasSolutions: solutions.ofCourse, linksSources: false };
   const about = isWhole && { ...handouts.handout(SYLLABUS, readFileSync(SYLLABUS, 'utf8'), options), isListed: true };
   const omitted = exercises
     .filter((found) => !isOfCourse(found) && handouts.omitted.has(found.handout))
@@ -196,9 +195,6 @@ function pageExercise(found: FoundExercise, handouts: Handouts, sources: Sources
     rungs: rungs.map(({ name, property, budget = {}, needs }) => ({ name, property, budget, ...(needs && { needs }) })),
     stub: stubFor(found),
     solution: hasSolutions ? solvedStub({ path: solution, text: readFileSync(solution, 'utf8') }, null) : null,
-    ...(!hasSolutions && {
-      withheld: { uses: usesOf(solution).map((what) => (isAbsolute(what) && sources.virtualPath(what)) || what) },
-    }),
     puzzles: puzzlesOf(found, hasSolutions),
   };
 }

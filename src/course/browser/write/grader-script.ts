@@ -5,15 +5,16 @@ import type { AnySubject } from '../../../contract.ts';
 import { importedPath, ownSource, PROJECT, pathWithin } from '../../../io/paths.mjs';
 import { checkDialect } from '../../../kernel/dialect.ts';
 import { KINDS } from '../../../kernel/kinds.ts';
-import { ContractError } from '../../../kernel/registry.ts';
 import type { FoundExercise } from '../../find.ts';
-import { TODO } from '../../hole-marker.ts';
+import { graderFiles } from '../../grader-files.ts';
+import { isOfCourse } from '../../handed-out.ts';
 import { load } from '../../load.ts';
 import { stubOf } from '../../stub.ts';
+import { rejectUseOfSolutions, withheldSolution } from '../../withhold.ts';
+import { withoutMistakes } from '../../without-mistakes.ts';
 import { ROOT } from '../data.ts';
 import { BROWSER, type Bundle, bundle, quoted, type Sources } from './bundle.ts';
 import { importSpecifiers } from './import-specifiers.ts';
-import { rejectQuotedSolutions, withoutMistakes } from './without-mistakes.ts';
 
 /** What graders read: the model checker's drivers, the simulator's machines, and what any kernel may import. */
 const READ = ['src/check/programs/drivers/*.ts', 'src/simulate/machines/*.json', 'src/atomics/*.ts'];
@@ -25,7 +26,18 @@ const THREAD_BUILTINS = ['node:events', 'node:os', 'node:worker_threads'];
 /** Charts compare with these complete protocols, which would give solutions away. */
 const PROTOCOLS = 'src/replication/{protocols,bugs}/*.ts';
 
-export function sourcesFor(exercises: readonly FoundExercise[], hasSolutions: boolean): Sources {
+/** Which solutions a page has, with the answers of their handouts. */
+export interface Solutions {
+  /** Those of crosscore's exercises and labs, which are public. */
+  readonly ofCourse: boolean;
+  readonly ofTeacher: boolean;
+}
+
+export function hasSolution(found: FoundExercise, { ofCourse, ofTeacher }: Solutions): boolean {
+  return isOfCourse(found) ? ofCourse : ofTeacher;
+}
+
+export function sourcesFor(exercises: readonly FoundExercise[], solutions: Solutions): Sources {
   const roots = [...exercises.map(({ folder, name }) => [folder, `/exercises/${name}`]), [PROJECT, ROOT]];
   const virtualPath = (path: string): string | null => {
     // An exercise of the course keeps its place, because it imports crosscore by relative paths.
@@ -37,7 +49,7 @@ export function sourcesFor(exercises: readonly FoundExercise[], hasSolutions: bo
   for (const found of exercises) {
     const declaration = join(found.folder, 'exercise.ts');
     changed.set(declaration, withoutMistakes(declaration));
-    if (!hasSolutions) changed.set(found.solution, stubFor(found));
+    if (!hasSolution(found, solutions)) for (const [path, text] of withheldSolution(found)) changed.set(path, text);
   }
   return { virtualPath, changed };
 }
@@ -46,7 +58,7 @@ export function sourcesFor(exercises: readonly FoundExercise[], hasSolutions: bo
 export async function graderScript(
   exercises: readonly FoundExercise[],
   sources: Sources,
-  hasSolutions: boolean,
+  solutions: Solutions,
 ): Promise<Bundle> {
   const { virtualPath, changed } = sources;
   const kernels = exercises.flatMap(kernelsOf);
@@ -57,9 +69,10 @@ export async function graderScript(
 
   const read = new Set([...filesIn(PROJECT, ...READ), ...kernels, ...imported, ...scenarios]);
   for (const path of read) if (isInDialect(path)) for (const other of importsOf(path)) read.add(other);
-  for (const { folder, solution } of exercises)
-    for (const path of [solution, ...filesIn(folder, '**/*.json')]) read.add(path);
-  const known = [...filesIn(PROJECT, '{src,bench}/**'), ...exercises.flatMap(({ folder }) => filesIn(folder, '**'))];
+  const own = [...exercises.flatMap(exerciseFiles), ...changed.keys()];
+  for (const path of own) if (path.endsWith('.json')) read.add(path);
+  for (const { solution } of exercises) read.add(solution);
+  const known = [...filesIn(PROJECT, '{src,bench}/**'), ...own].filter((path) => virtualPath(path) !== null);
   const files = Object.fromEntries([
     [`${ROOT}/package.json`, null],
     ...known.map((path) => [
@@ -71,7 +84,7 @@ export async function graderScript(
   const modules = new Set([
     ...exercises.map(({ folder }) => join(folder, 'exercise.ts')),
     ...exercises.flatMap(({ exercise }) => exercise.puzzles?.map(({ path }) => path) ?? []),
-    ...filesIn(PROJECT, IMPORTED, ...(hasSolutions ? [PROTOCOLS] : [])),
+    ...filesIn(PROJECT, IMPORTED, ...(solutions.ofCourse ? [PROTOCOLS] : [])),
     ...imported,
     ...scenarios,
     ...plans,
@@ -84,10 +97,10 @@ export async function graderScript(
 start({ files: FILES_OF_THE_PAGE, modules: { ${loaders} }, globals: ${JSON.stringify(nodeGlobals())} });`;
   // Names stay, because messages quote them. An exercise may await at its top level, which only this format allows.
   const { script, inputs } = await bundle(entry, sources, { format: 'esm', minifyWhitespace: true });
-  if (!hasSolutions) {
-    for (const found of exercises) rejectUseOfSolution(found, script);
-    rejectQuotedSolutions(exercises, script);
-  }
+  rejectUseOfSolutions(
+    exercises.filter((found) => !hasSolution(found, solutions)),
+    script,
+  );
   return { script: `'use strict';(async (FILES_OF_THE_PAGE) => {${script}})(${JSON.stringify(files)});`, inputs };
 }
 
@@ -95,16 +108,16 @@ export function stubFor({ exercise, solution }: FoundExercise): string {
   return stubOf(exercise.id, { path: solution, text: readFileSync(solution, 'utf8') }, null);
 }
 
-/** The stub stands in for the solution. The bundler drops its holes, unless the grader needs them. */
-function rejectUseOfSolution({ exercise: { id } }: FoundExercise, script: string): void {
-  if (script.includes(`${TODO}${id}: `))
-    throw new ContractError(`Exercise ${id} cannot be graded without its solution.ts, because its grader runs it.`);
+/** The folder of a teacher's own exercise may also hold grades or a second solution. */
+function exerciseFiles(found: FoundExercise): string[] {
+  return isOfCourse(found) ? filesIn(found.folder, '**') : [...graderFiles(found), found.solution, found.handout];
 }
 
 /** The drivers and puzzles of an exercise, which the model checker reads. */
-function kernelsOf({ exercise, folder, solution }: FoundExercise): string[] {
+function kernelsOf(found: FoundExercise): string[] {
+  const { exercise, solution } = found;
   const puzzles = exercise.puzzles?.map(({ path }) => path) ?? [];
-  const own = exercise.writes === 'subject' ? filesIn(folder, '**/*.ts') : [];
+  const own = exercise.writes === 'subject' ? exerciseFiles(found) : [];
   return [...puzzles, ...own.filter((path) => path !== solution && isInDialect(path))];
 }
 

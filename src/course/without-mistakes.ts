@@ -1,11 +1,11 @@
-/** An exercise's typical mistakes quote its solution, and only `selfcheck` needs them, so the page leaves them out. */
+/** An exercise's typical mistakes quote its solution, and only `selfcheck` needs them, so students do not get them. */
 import { readFileSync } from 'node:fs';
 import { type AnyNode, parse } from 'acorn';
-import { nodesOf } from '../../../kernel/dialect/nodes.ts';
-import { edited } from '../../../kernel/dialect/source.ts';
-import { ContractError } from '../../../kernel/registry.ts';
-import type { FoundExercise } from '../../find.ts';
-import { toJavaScript } from '../../to-javascript.ts';
+import { nodesOf } from '../kernel/dialect/nodes.ts';
+import { edited } from '../kernel/dialect/source.ts';
+import { ContractError } from '../kernel/registry.ts';
+import type { FoundExercise } from './find.ts';
+import { toJavaScript } from './to-javascript.ts';
 
 /** Returns the declaration with an empty list. The bundler then drops the constants and imports that only it used. */
 export function withoutMistakes(path: string): string {
