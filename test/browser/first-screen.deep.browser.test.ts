@@ -26,7 +26,8 @@ describeInBrowser('the reports of the gallery', ({ folder, visit }) => {
     const file = join(folder(), 'page.html');
     writeFileSync(file, await renderPage(record, { fileName: path, sha256: '' }));
     const { messages } = await visit(pathToFileURL(file).href, { viewport: SCREEN }, async (page) => {
-      for (const selector of ['h1', '.lead', '.opening figure']) {
+      // The key below the longest tables may need scrolling, but their values may not.
+      for (const selector of ['h1', '.lead', '.opening figure > :not(figcaption, .caption)']) {
         const { y = Number.NaN, height = 0 } = (await page.locator(selector).first().boundingBox()) ?? {};
         expect(height, selector).toBeGreaterThan(20);
         expect(y + height, selector).toBeLessThanOrEqual(SCREEN.height);
