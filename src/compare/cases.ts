@@ -98,8 +98,10 @@ export function agreeInParams(one: Cell, other: Cell, ignored: readonly string[]
 /** Whether the runs of a case differ in a parameter that does not follow from their machines. */
 export function differInSettings(runs: readonly Occurrence[]): boolean {
   const plans = runs.flatMap(({ cell, record }) => casesOf(record).filter((own) => own.cell === cell));
-  const ofMachine = ['threads', ...plans.flatMap(({ plan }) => plan.sizedToMachine)];
-  return runs.some((a) => runs.some((b) => !agreeInParams(a.cell, b.cell, ofMachine)));
+  const ofMachine = new Set(['threads', ...plans.flatMap(({ plan }) => plan.sizedToMachine)]);
+  const settings = runs.flatMap(({ cell }) => Object.entries(cell.params)).filter(([name]) => !ofMachine.has(name));
+  const lastValues = new Map(settings);
+  return settings.some(([name, value]) => value !== lastValues.get(name));
 }
 
 export function differOnlyInAlgorithm(one: Cell, other: Cell): boolean {

@@ -43,7 +43,7 @@ test('what a course platform packs: zip files in each other, other encodings, na
     [latin, bytes(runOf('müller'))],
   ]);
   const collected = await collectFiles({ 'submissions.zip': handedIn, '.DS_Store': 'x', 'node_modules/a.json': '{' });
-  expect(names(collected)).toEqual(['anna', 'ben', 'eve', 'müller']);
+  expect(names(collected)).toEqual(['Anna_42_file_ (anna)', 'Ben_43_file_ (ben)', 'eve', 'müller']);
   expect([collected.problems, collected.others]).toEqual([[], []]);
   expect([...collected.collection.runs.values()].map(({ path }) => path).at(-1)).toMatch(/zip\/Müller\/run\.json$/);
 });
@@ -103,8 +103,8 @@ test('the runs of one simulated machine are of one machine', async () => {
   const { machine } = runOf('');
   const simulated = { ...machine, id: null, label: null, topology: { ...machine.topology, source: 'synthetic' } };
   const collected = await collectFiles({
-    'a.json': bytes(runOf('a', { machine: simulated })),
-    'b.json': bytes(runOf('b', { machine: simulated })),
+    '01MAJB9PC5R88FAPJ8KXDH0375.json': bytes(runOf('a', { machine: simulated })),
+    '01MAJB9PC5R88FAPJ8KXDH0376.json': bytes(runOf('b', { machine: simulated })),
   });
   expect(renderCollection(collected)).toContain('<h1>1 machine, 2 runs of 1 lab</h1>');
 });
@@ -138,7 +138,7 @@ test('a lab that counts outcomes has a section, and a run with nothing to compar
 test('without basic costs, an outlier is found by the main case, with what sets its record apart; only unusual speedups get a ring', async () => {
   const warning = { code: 'machine/battery', severity: 'warn', evidence: {}, cure: null } as const;
   const onBattery = [{ ...warning, message: 'The machine is on battery power, which limits its clocks.' }];
-  const files = Array.from({ length: 12 }, (_, i) => [`${i}.json`, bytes(runOf(`lab-${i}`))] as const);
+  const files = Array.from({ length: 12 }, (_, i) => [`lab-${i}.json`, bytes(runOf(`lab-${i}`))] as const);
   const withSpeed = (run: LabResult, factor: number): LabResult => ({
     ...run,
     cells: run.cells.map((cell) => ({
@@ -198,7 +198,7 @@ test('without a platform, a folder is a person, whose runs are of one machine ev
     'class/eve/answers.pdf': 'x',
     'class/grades.xlsx': 'x',
   });
-  expect(names(collected)).toEqual(['class/anna', 'class/ben']);
+  expect(names(collected)).toEqual(['anna', 'ben']);
   expect([collected.collection.runs.size, collected.collection.unfinished.size]).toEqual([4, 1]);
   expect(collected.missing.map(({ who }) => who)).toEqual(['eve']);
 });

@@ -1,5 +1,5 @@
 /** The headline of a comparison covers all that its page shows, and more input takes none of it away. */
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { printCollection } from '../../src/cli/results/collect-print.ts';
@@ -103,8 +103,10 @@ describe('the best strategy', () => {
     const folder = temporaryFolder();
     for (const [at, run] of [cached, ringRun({ 'spsc-padded': 20 })].entries()) {
       const machine = { ...run.machine, id: `m${at}`, label: `m${at}` };
-      writeFileSync(join(folder, `${at}.json`), JSON.stringify({ ...run, runId: `${at}`, machine }));
-      writeFileSync(join(folder, `${at}-first.json`), JSON.stringify({ ...unchanged, runId: `${at}-first`, machine }));
+      const own = join(folder, `m${at}`);
+      mkdirSync(own);
+      writeFileSync(join(own, 'rings.json'), JSON.stringify({ ...run, runId: `${at}`, machine }));
+      writeFileSync(join(own, 'first.json'), JSON.stringify({ ...unchanged, runId: `${at}-first`, machine }));
     }
     const lines: string[] = [];
     const collected = await collect([folder], new AbortController().signal, () => {});

@@ -22,7 +22,7 @@ import { distinctNames } from '../names.ts';
 import { POWER_LIMITS } from '../power-limits.ts';
 import { type CellFigures, figuresOf } from './figures.ts';
 import { chosenName, type Origin } from './origin.ts';
-import { identityAmong, type Source, sourceOf } from './same-machine.ts';
+import { identitiesAmong, type Source, sourceOf } from './same-machine.ts';
 import { SharedCase } from './shared-case.ts';
 import { Timings } from './timings.ts';
 import { type Traits, traitsOf } from './traits.ts';
@@ -134,12 +134,18 @@ export class Collection {
   readonly incorrect: { readonly path: string; readonly cell: string; readonly why: string }[] = [];
   /** By the key of `machines`. */
   readonly #sources = new Map<string, Source>();
+  readonly #recordsByLab = new Map<string, number>();
 
-  /** Takes the figures of a run, unless it is there already. */
-  add(record: LabResult, origin: Origin): Added {
+  /**
+   * Takes the figures of a run, unless it is there already.
+   *
+   * @param reported - the run as its own report shows it, which is what the CSV file gets.
+   * @param record - the run at the distance at which it is merged with the others of its machine.
+   */
+  add(reported: LabResult, origin: Origin, record: LabResult = reported): Added {
     const { path, file, student } = origin;
-    const sections = sectionsOf(record, ({ section }) => section);
-    const lines = sections.flatMap((one) => one.rows.map((row) => cellLine(row, one, record)));
+    const ownSections = sectionsOf(reported, ({ section }) => section);
+    const lines = ownSections.flatMap((one) => one.rows.map((row) => cellLine(row, one, reported)));
     const digest = createHash('sha256').update(lines.join('')).digest('base64');
     const first = this.runs.get(record.runId);
     if (first) {
@@ -157,18 +163,21 @@ export class Collection {
     machine.isBusy ||= isBusy(record);
     for (const { name, appliesTo } of POWER_LIMITS) if (appliesTo(record)) machine.conditions.add(name);
     if (record.environment.rosetta) machine.conditions.add('Rosetta');
+    const sections = record === reported ? ownSections : sectionsOf(record, ({ section }) => section);
     for (const row of sections.flatMap(({ rows }) => rows)) machine.timings.add(row, record);
     const method = methodOf(record);
     if (method !== null) this.methods.add(method);
     const compared = functionSplitter([record])(record);
-    const kept = [...this.machines.values()].flatMap(({ records }) => records);
-    if (kept.filter(({ lab }) => lab.name === record.lab.name).length < MAX_RECORDS_PER_LAB)
-      machine.records.push(compared);
+    const earlier = this.#recordsByLab.get(record.lab.name) ?? 0;
+    this.#recordsByLab.set(record.lab.name, earlier + 1);
+    if (earlier < MAX_RECORDS_PER_LAB) machine.records.push(compared);
     const hasParts = compared !== record || casesOf(record).some(({ section, home }) => section !== home);
     const pooled = hasParts ? sectionsOf(compared, ({ home }) => home) : sections;
-    const isEmpty = !pooled.map((section) => this.#addSection(section, compared, machine)).includes(true);
+    const hasFigure = pooled.map((section) => this.#addSection(section, compared, machine)).includes(true);
+    // A run at another distance than its machine's is valid, and a note names that distance.
+    const isEmpty = !hasFigure && record === reported;
     if (isEmpty) this.empty.push(path);
-    const source = csvLine([student?.name, file, reportedRoundTripNs(record)]);
+    const source = csvLine([student?.name, file, reportedRoundTripNs(reported)]);
     return {
       csv: lines.map((line) => withColumns(line, source)).join(''),
       why: isEmpty ? 'Nothing to compare.' : null,
@@ -177,8 +186,8 @@ export class Collection {
 
   /** Merges the runs of each machine, and gives it a distinct name. Call it after the last run. */
   nameMachines(): void {
-    const sources = [...this.#sources.values()];
-    const identities = Map.groupBy(this.#sources, ([, source]) => identityAmong(source, sources));
+    const identityOf = identitiesAmong([...this.#sources.values()]);
+    const identities = Map.groupBy(this.#sources, ([, source]) => identityOf(source));
     for (const own of identities.values()) {
       const keys = own.toSorted(([, a], [, b]) => Number(b.hasLabel) - Number(a.hasLabel)).map(([key]) => key);
       for (const key of keys.slice(1)) this.#merge(key, keys[0]);
@@ -251,7 +260,8 @@ export class Collection {
     const source = sourceOf(record, origin);
     const key = source.identity + source.owner;
     this.#sources.set(key, source);
-    const label = student && machine.label ? `${student.name} (${machine.label})` : (machine.label ?? (chosen || null));
+    const addsName = student && machine.label && machine.label.toLowerCase() !== student.name.toLowerCase();
+    const label = addsName ? `${student.name} (${machine.label})` : (machine.label ?? (chosen || null));
     const create = () => ({
       name: '',
       machine: { ...machine, label },

@@ -14,15 +14,17 @@ export interface Missing {
   readonly reasons: readonly string[];
 }
 
-/** Without a course platform's names, each folder or zip file at the first level that has several entries is one person's. */
+/** Where no student is known, each folder or zip file at the first level that has several entries is one person's. */
 export function missingOf(outcomes: readonly Outcome[]): Missing[] {
   const paths = outcomes.map(({ origin }) => origin.file.split('/'));
   let depth = 0;
   while (paths.length > 0 && paths.every((parts) => parts.length > depth + 1 && parts[depth] === paths[0][depth]))
     depth++;
+  const usable = new Set(outcomes.flatMap(({ why }, at) => (why === null ? paths[at][depth] : [])));
   const owned = outcomes.flatMap(({ origin: { student }, why }, at) => {
     const parts = paths[at].slice(depth);
     if (student === null && parts.length === 1 && !/\.zip$/i.test(parts[0])) return [];
+    if (student === null && usable.has(parts[0])) return [];
     const name = parts.at(-1);
     return [{ who: student?.name ?? parts[0], id: student?.id, reason: why && (name ? `${name}: ${why}` : why) }];
   });

@@ -1,10 +1,13 @@
 /** Whose a file is, as far as its path tells. */
 import { dirname, sep } from 'node:path';
 import type { LabResult } from '../../results/format/schema.ts';
+import { SUITE_FOLDER } from '../../results/format/suite-result.ts';
+
+export const REPORTS_FOLDER = 'reports';
 
 export interface Student {
   readonly name: string;
-  /** The platform's number, which tells namesakes apart. */
+  /** The platform's number, which tells namesakes apart. Empty without a platform. */
   readonly id: string;
 }
 
@@ -50,9 +53,14 @@ export function originOf(path: string, root: string): Origin {
  * crosscore chose all of it.
  */
 export function chosenName({ file }: Origin, { lab }: LabResult): string {
-  const ours = ['reports', 'suite', lab.name];
-  const parts = file.split('/').map((part) => part.replace(/(?:\.(?:json|gz|zip|txt))+$/i, ''));
-  return parts.filter((part) => !ours.includes(part) && !RUN_ID.test(part)).join('/');
+  return chosenParts(file.split('/'), [lab.name]).join('/');
+}
+
+/** Returns the names of folders and files without their extensions, and without those that crosscore gives for these labs. */
+export function chosenParts(parts: readonly string[], labs: readonly string[]): string[] {
+  const ours = [REPORTS_FOLDER, SUITE_FOLDER, ...labs];
+  const names = parts.map((part) => part.replace(/(?:\.(?:json|gz|zip|tar|tgz|txt))+$/i, ''));
+  return names.filter((name) => !ours.includes(name) && !RUN_ID.test(name));
 }
 
 /** As `chosenName`, without the name of the file itself. */

@@ -2,7 +2,7 @@
 import type { AnyRun, LabResult } from '../../results/format/schema.ts';
 import { atDistance, labsAtOneDistance, reportedRoundTripNs } from '../../results/values/distances.ts';
 import type { Origin } from './origin.ts';
-import { identityAmong, sourceOf } from './same-machine.ts';
+import { identitiesAmong, sourceOf } from './same-machine.ts';
 
 /** Thousands of whole runs would not fit in memory. */
 const MAX_RUNS = 100;
@@ -10,6 +10,11 @@ const MAX_RUNS = 100;
 interface HandedRun {
   readonly record: LabResult;
   readonly origin: Origin;
+}
+
+interface PlacedRun extends HandedRun {
+  /** The run at the distance of its machine, where it may have no trials. */
+  readonly merged: LabResult;
 }
 
 export class RunBatch {
@@ -26,15 +31,17 @@ export class RunBatch {
   }
 
   /** Removes all runs, and returns them in their order. */
-  take(): HandedRun[] {
-    const runs = this.#runs.splice(0).map((run) => ({ ...run, source: sourceOf(run.record, run.origin) }));
-    const sources = [...new Map(runs.map(({ source }) => [source.identity + source.owner, source])).values()];
-    for (const [machine, own] of Map.groupBy(runs, ({ source }) => identityAmong(source, sources)))
+  take(): PlacedRun[] {
+    const runs = this.#runs
+      .splice(0)
+      .map((run) => ({ ...run, merged: run.record, source: sourceOf(run.record, run.origin) }));
+    const identityOf = identitiesAmong(runs.map(({ source }) => source));
+    for (const [machine, own] of Map.groupBy(runs, ({ source }) => identityOf(source)))
       for (const [at, record] of labsAtOneDistance(own.map((run) => run.record)).entries()) {
         const key = machine + record.lab.name;
         const ns = this.#chosenNs.get(key) ?? reportedRoundTripNs(record);
         this.#chosenNs.set(key, ns);
-        own[at].record = ns === undefined ? record : atDistance(record, ns);
+        own[at].merged = ns === undefined ? record : atDistance(record, ns);
       }
     return runs;
   }

@@ -27,9 +27,14 @@ export function sourceOf(record: LabResult, origin: Origin): Source {
   };
 }
 
-/** Returns the identity of the machine that a source belongs to. With two labels, its owner may have two machines. */
-export function identityAmong(source: Source, all: readonly Source[]): string {
-  if (source.hasLabel) return source.identity;
-  const labelled = all.filter(({ owner, hasLabel }) => hasLabel && owner === source.owner);
-  return labelled.length === 1 ? labelled[0].identity : source.identity;
+/** Returns a function for the identity of a source's machine. With two labels, its owner may have two machines. */
+export function identitiesAmong(all: readonly Source[]): (source: Source) => string {
+  const labelled = Map.groupBy(
+    all.filter(({ hasLabel }) => hasLabel),
+    ({ owner }) => owner,
+  );
+  return ({ identity, owner, hasLabel }) => {
+    const candidates = [...new Set(labelled.get(owner)?.map((other) => other.identity))];
+    return !hasLabel && candidates.length === 1 ? candidates[0] : identity;
+  };
 }
