@@ -1,5 +1,5 @@
 /** Parses JSON that users may have edited or damaged, and says where it is wrong. */
-import { countAboveLimit, MAX_JSON_CONTAINERS, MAX_JSON_DEPTH } from './limits.ts';
+import { countAboveLimit, MAX_JSON_CONTAINERS, MAX_JSON_DEPTH, MAX_JSON_ENTRIES } from './limits.ts';
 import { UnreadableFile } from './user-file.ts';
 
 /** @throws UnreadableFile with the line and column of the first syntax error, or the limit that is passed. */
@@ -12,9 +12,14 @@ export function parseJson(text: string): unknown {
   }
 }
 
-/** Counts brackets outside strings, before `JSON.parse` would allocate a value for each. */
+/** Counts brackets and commas outside strings, before `JSON.parse` would allocate a value for each. */
 function requireWithinLimits(text: string): void {
-  let depth = 0;
+  const check = (count: number, max: number, things: string): void => {
+    if (count > max) throw new UnreadableFile(countAboveLimit(max, things));
+  };
+  /** The counts of the arrays and objects around the current one. */
+  const outer: number[] = [];
+  let entries = 1;
   let containers = 0;
   let isInString = false;
   for (let at = 0; at < text.length; at++) {
@@ -22,11 +27,12 @@ function requireWithinLimits(text: string): void {
     if (character === '"') isInString = !isInString;
     else if (character === '\\') at++;
     else if (isInString) continue;
-    else if (character === ']' || character === '}') depth--;
+    else if (character === ',') check(++entries, MAX_JSON_ENTRIES, 'entries in one array or object');
+    else if (character === ']' || character === '}') entries = outer.pop() ?? 1;
     else if (character === '[' || character === '{') {
-      if (++depth > MAX_JSON_DEPTH) throw new UnreadableFile(countAboveLimit(MAX_JSON_DEPTH, 'levels of nesting'));
-      if (++containers > MAX_JSON_CONTAINERS)
-        throw new UnreadableFile(countAboveLimit(MAX_JSON_CONTAINERS, 'objects and arrays'));
+      check(outer.push(entries), MAX_JSON_DEPTH, 'levels of nesting');
+      check(++containers, MAX_JSON_CONTAINERS, 'objects and arrays');
+      entries = 1;
     }
   }
 }

@@ -15,6 +15,8 @@ export const MAX_SOURCE_BYTES = MIB;
 export const MAX_JSON_DEPTH = 100;
 /** Objects and arrays together. An empty one has two bytes in a file, and about 60 in memory. */
 export const MAX_JSON_CONTAINERS = 10_000_000;
+/** Of one array or object. Validation makes an error object for each one that is wrong. */
+export const MAX_JSON_ENTRIES = 1_000_000;
 
 /** A course platform packs what students have packed. A file that holds itself would go on forever. */
 export const MAX_ARCHIVE_DEPTH = 4;

@@ -11,7 +11,8 @@ const SECRETS = [
   /(\w:\/\/)[^\s:/@]*:(?!\d+(?:[/?]|\s|$))\S+(?=@|…)/g,
   /(\w:\/\/)[^\s:/@]+(?=@)/g,
   /(\b(?:Bearer|Basic) )(?=[a-z]*[^a-z\s])[\w.~+/=-]{8,}/g,
-  new RegExp(String.raw`(\b${SECRET_NAME}["']?(?:=|: ?(?=["'])))(?:"[^"]*"|'[^']*'|[^\s&;,"')]+)`, 'gi'),
+  // A small number is no secret: the course has fencing tokens.
+  new RegExp(String.raw`(\b${SECRET_NAME}["']?(?:=|: ?(?=["'])))(?!\d{1,3}\b)(?:"[^"]*"|'[^']*'|[^\s&;,"')]+)`, 'gi'),
   new RegExp(String.raw`((?:\bpassword: |--${SECRET_NAME} ))(?!-)\S+`, 'gi'),
 ];
 const SECRET_VARIABLE = new RegExp(String.raw`^(?!(?:OLD)?PWD$)(?:${SECRET_NAME}|\w+_KEY|\w*SECRET\w*)$`, 'i');
@@ -27,6 +28,11 @@ const FOLDERS = new RegExp(String.raw`${ROOT}(?:${NAME}(?: ${NAME})*(?: \(\w+\))
 /** Returns the text without passwords. An absolute path then starts with `.` or `~`, or keeps only its last name. */
 export function publicText(text: string): string {
   return withoutFolders(withoutSecrets(text));
+}
+
+/** For a failure or a verdict, whose sentence may quote what a user's code has thrown. */
+export function withPublicSentence<Told extends object>(told: Told): Told {
+  return 'sentence' in told ? { ...told, sentence: publicText(String(told.sentence)) } : told;
 }
 
 function withoutSecrets(text: string): string {

@@ -7,6 +7,7 @@ import { Header } from 'tar';
 import { expect, test } from 'vitest';
 import { ZipFile } from 'yazl';
 import { findModule } from '../../src/adapter/inspect.ts';
+import { inspectScenarios } from '../../src/adapter/shape.ts';
 import { requireFewSwept } from '../../src/cli/lab/workload.ts';
 import { handedIn } from '../../src/compare/collect/handed-in.ts';
 import { tarEntries } from '../../src/compare/collect/tar-entries.ts';
@@ -62,7 +63,10 @@ test('JSON, whose strings do not count', () => {
   expect(parseJson(nested(100))).toHaveLength(1);
   expect(() => parseJson(nested(101))).toThrow('limit of 100 levels of nesting');
   expect(parseJson(`"\\"${nested(101)}"`)).toBe(`"${nested(101)}`);
-  expect(() => parseJson(`[${'[],'.repeat(10_000_000)}0]`)).toThrow('limit of 10,000,000 objects and arrays');
+  expect(() => parseJson(`[${'0,'.repeat(1_000_000)}0]`)).toThrow('limit of 1,000,000 entries');
+  expect(() => parseJson(`[${`[${'[],'.repeat(500_000)}0],`.repeat(20)}0]`)).toThrow(
+    'limit of 10,000,000 objects and arrays',
+  );
 });
 
 test('cases and runs', () => {
@@ -83,7 +87,14 @@ test.for([
 test('a sweep', () => {
   const sweep = (length: number) => new Map(['a', 'b'].map((name) => [name, Array.from({ length }, (_, at) => at)]));
   expect(() => requireFewSwept(sweep(45))).not.toThrow();
+  expect(() => requireFewSwept(sweep(45), 100)).toThrow('202500 cases, and the limit is 50000');
   expect(() => requireFewSwept(sweep(901))).toThrow('811801 combinations of a and b, and the limit is 2048');
+});
+
+test('scenarios', () => {
+  const exports = Array.from({ length: 1001 }, (_, at) => [`row${at}`, { setup() {}, threads: [() => at] }]);
+  const complaints = [expect.stringContaining('1001 scenarios, and the limit is 1000')];
+  expect(inspectScenarios(Object.fromEntries(exports))).toEqual({ complaints });
 });
 
 test('a tar file is unpacked only as far as its entries are taken', () => {

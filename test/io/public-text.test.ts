@@ -32,6 +32,7 @@ test.for([
   'It made 5 reads/writes/s, 1 / 2 of them in 3 /s.',
   "Unexpected token: the file has 'export'.",
   'Basic arithmetic failed.',
+  'The store accepts token=3.',
 ])('%s stays as it is', (text) => {
   expect(publicText(text)).toBe(text);
 });

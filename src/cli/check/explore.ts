@@ -1,10 +1,12 @@
 /** `npm run explore`: runs small programs of each subject in all interleavings. */
+
 import { availableParallelism } from 'node:os';
 import { dirname } from 'node:path';
 import { isModulePath } from '../../adapter/inspect.ts';
 import { type Answer, examineAll } from '../../check/examine-all.ts';
 import { spaceTimeDiagram } from '../../check/explore/space-time.ts';
 import { PROGRAM_TIMEOUT_MS, TIMEOUT_MS, TIMERS_MS } from '../../check/js/module-options.ts';
+import { withPublicSentence } from '../../io/public-text.ts';
 import { writePage } from '../../io/write-page.ts';
 import { type Arguments, type Flags, seedOf } from '../terminal/arguments.ts';
 import { fromCaller } from '../terminal/caller-folder.ts';
@@ -121,7 +123,8 @@ async function run(args: Arguments): Promise<number> {
 function writeDiagram(output: Output, path: string, explored: readonly Explored[]): void {
   for (const { subject, planned, answer } of explored) {
     if ('refused' in answer || !answer.exploration.failure) continue;
-    writePage(path, spaceTimeDiagram(`${subject.spec.name}: ${planned.program.name}`, answer.exploration.failure));
+    const failure = withPublicSentence(answer.exploration.failure);
+    writePage(path, spaceTimeDiagram(`${subject.spec.name}: ${planned.program.name}`, failure));
     output.line(`Diagram: ${path}`);
     return;
   }

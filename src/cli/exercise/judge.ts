@@ -13,6 +13,7 @@ import { type JudgeOptions, judge } from '../../course/judge.ts';
 import type { Judgement } from '../../course/judgement.ts';
 import { coursePage, type Link } from '../../course/page.ts';
 import type { Workspace } from '../../course/workspace.ts';
+import { withPublicSentence } from '../../io/public-text.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import { readText } from '../../io/user-file.ts';
 import { writePage } from '../../io/write-page.ts';
@@ -124,7 +125,8 @@ function writeStagesPage({ found, next }: Judged, judgement: Judgement, command:
     next: next ? handoutLink(next, folder) : null,
     play: play ? { title: 'Step through it, and try other orders', href: hrefOf(play, folder) } : null,
   };
-  writePage(path, coursePage({ ...judgement, exercise: found.exercise, command, ...links }));
+  const results = judgement.results.map((result) => ({ ...result, outcome: withPublicSentence(result.outcome) }));
+  writePage(path, coursePage({ ...judgement, results, exercise: found.exercise, command, ...links }));
   return path;
 }
 

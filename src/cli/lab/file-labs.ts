@@ -60,7 +60,7 @@ export async function labOfScenarios(args: Arguments): Promise<LabSpec> {
   );
   const declared = declaredValues(rows);
   const chosen = rows.filter(({ name }) => named?.includes(name) ?? true);
-  const lab = await scenarioLab(chosen, declared, readOverrides(args, declared), checkAfter);
+  const lab = await scenarioLab(chosen, declared, readOverrides(args, declared, chosen.length), checkAfter);
   return { ...lab, earlyWarnings: ignoredKeys(named === null ? all : chosen) };
 }
 

@@ -11,7 +11,7 @@ const THREADS = { min: 1, max: MAX_THREADS };
 const ANY_NUMBER = { min: -Number.MAX_SAFE_INTEGER, max: Number.MAX_SAFE_INTEGER, allowsFractions: true };
 
 /** Returns the values that replace declared ones. @throws UsageError */
-export function readOverrides(args: Arguments, declared: Values): Values {
+export function readOverrides(args: Arguments, declared: Values, scenarios: number): Values {
   const text = args.text('param');
   if (text !== undefined && declared.size === 0)
     throw new UsageError(
@@ -23,6 +23,6 @@ export function readOverrides(args: Arguments, declared: Values): Values {
     const name = knownName('parameter', typed, [...new Set([...declared.keys(), 'threads'])]);
     overrides.set(name, valuesOf({ name, ...(name === 'threads' ? THREADS : ANY_NUMBER) }, texts));
   }
-  requireFewSwept(new Map([...declared, ...overrides]));
+  requireFewSwept(new Map([...declared, ...overrides]), scenarios);
   return overrides;
 }

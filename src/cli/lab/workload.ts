@@ -28,6 +28,7 @@ const CAPACITY = 'capacitySlots';
 const MAX_SWEPT = 2;
 /** Checked before planning, which itself takes minutes and gigabytes for a million cases. */
 const MAX_COMBINATIONS = 2048;
+const MAX_CASES = 50_000;
 
 /** Those of `--capacity`. @throws UsageError */
 export function capacitiesOf(args: Arguments): number[] {
@@ -79,8 +80,8 @@ export function readWorkload(
   return { sections: sections.map(({ id }) => id), values };
 }
 
-/** @throws UsageError */
-export function requireFewSwept(values: Values): void {
+/** @param scenarios - how many of a user's scenarios get each combination. @throws UsageError */
+export function requireFewSwept(values: Values, scenarios: number = 1): void {
   const swept = sweptNames(values);
   if (swept.length > MAX_SWEPT)
     throw new UsageError(`At most two parameters can be swept at once, but ${swept.join(', ')} have several values.`);
@@ -88,6 +89,10 @@ export function requireFewSwept(values: Values): void {
   if (combinations > MAX_COMBINATIONS)
     throw new UsageError(
       `This sweep has ${combinations} combinations of ${swept.join(' and ')}, and the limit is ${MAX_COMBINATIONS}. A range such as 100-1000 has every whole number: write 100..1000, which doubles.`,
+    );
+  if (combinations * scenarios > MAX_CASES)
+    throw new UsageError(
+      `This sweep has ${combinations * scenarios} cases, and the limit is ${MAX_CASES}. Sweep fewer values, or choose scenarios with --subjects.`,
     );
 }
 

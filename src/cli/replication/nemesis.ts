@@ -2,6 +2,7 @@
 
 import { join } from 'node:path';
 import { commandLine } from '../../io/command-line.ts';
+import { withPublicSentence } from '../../io/public-text.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import { writePage } from '../../io/write-page.ts';
 import { failurePage, faultLines } from '../../nemesis/page.ts';
@@ -126,7 +127,8 @@ function report(output: Output, task: Task, found: Search, folder: string): Verd
   if (failure?.shrunk) {
     const title = `${name}${bug ? ` with the bug ${bug.name}` : ''} fails with seed ${failure.seed}`;
     page = join(writableFolder(folder), `${name}${bug ? `-${bug.name}` : ''}-${failure.seed}.html`);
-    writePage(page, failurePage(title, failure.shrunk, publicCommand(commandOf(failure))));
+    const shrunk = { ...failure.shrunk, failure: withPublicSentence(failure.shrunk.failure) };
+    writePage(page, failurePage(title, shrunk, publicCommand(commandOf(failure))));
     output.line(`Diagram: ${toCaller(page)}`);
   }
   output.event('protocol', {
