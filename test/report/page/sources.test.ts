@@ -35,6 +35,11 @@ test('the headline’s table comes first', () => {
   expect(tablePlaces(record, null).opening).toEqual([record.overview!.findings[0].table, 0]);
 });
 
+test('a run whose only row has failed opens with no table', () => {
+  const overview = { ...record.overview, tables: [], findings: [] };
+  expect(tablePlaces({ ...record, overview }, null).opening).toEqual([]);
+});
+
 test.for([
   ['npm run lab:locks -- --quick --section a,b --also my.ts --seed 7', 'lab:locks', '--quick --also my.ts'],
   ["npx crosscore lab locks --machine 'node:2 core:4' --seed 7", 'lab:locks', "--machine 'node:2 core:4'"],
