@@ -73,7 +73,7 @@ describeInBrowser('a collection in a browser', ({ folder, visit }) => {
         ['Machine', 'abcd'],
       ]) {
         await page.getByRole('button', { name }).click();
-        expect((await page.locator('.sortable tbody th').allTextContents()).join('')).toBe(order);
+        expect((await page.locator('.sortable tbody b').allTextContents()).join('')).toBe(order);
       }
     });
     expect(messages).toEqual([]);

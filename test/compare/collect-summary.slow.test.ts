@@ -1,14 +1,15 @@
 import { describe, expect, test } from 'vitest';
+import { chartsOf } from '../../src/compare/collect/charts.ts';
 import { summaryOf } from '../../src/compare/collect/summary.ts';
-import { tablesOf } from '../../src/compare/collect/table.ts';
-import { markedName, summaryNotes, timeText } from '../../src/compare/collect/words.ts';
+import { timeText } from '../../src/compare/collect/times-table.ts';
+import { markedName, summaryNotes } from '../../src/compare/collect/words.ts';
 import { compareSides } from '../../src/compare/compare.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { recordedRun, recordedSide } from '../results/recorded-runs.ts';
 import { collectionOf } from './class.ts';
 import { runOn } from './series.ts';
 
-function rowsOf(runs: readonly LabResult[]): string[][] {
+function rowsOf(runs: readonly LabResult[]): (string | null)[][] {
   const { machines, groups } = summaryOf(collectionOf(runs));
   return machines.map((machine) => [markedName(machine), ...groups[0].columns.map((one) => timeText(one, machine))]);
 }
@@ -70,7 +71,7 @@ describe.each(['an id', null])('with %s as the id, a run without a label', (id) 
   });
 });
 
-test('a partial run has a dash and a busy one a mark, in any order of the files', () => {
+test('a partial run has a missing value and a busy one a mark, in any order of the files', () => {
   const run = (label: string, ns: number, sweep: number[]) => runOn({ label, cpus: 4, sweep, costNs: () => ns });
   const slow = run('slow', 400, [1, 4]);
   const runs = [
@@ -81,13 +82,13 @@ test('a partial run has a dash and a busy one a mark, in any order of the files'
   for (const ordered of [runs, runs.toReversed()])
     expect(rowsOf(ordered)).toEqual([
       ['fast', '100 ns'],
-      ['partial', '–'],
+      ['partial', null],
       ['slow (busy)', '400 ns'],
     ]);
 });
 
 test('what the simulation does not model has no dot, and a note says so', () => {
   const collection = collectionOf([recordedRun('laptop.suite', 'numa')]);
-  expect(tablesOf(collection).map(({ section }) => section.id)).toEqual(['latency']);
+  expect(chartsOf(collection).map(({ section }) => section.id)).toEqual(['latency']);
   expect(summaryNotes(summaryOf(collection), collection).at(-1)).toMatch(/does not model memory bandwidth/);
 });

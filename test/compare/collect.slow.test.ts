@@ -210,12 +210,12 @@ test('machines of different sizes meet in one row by role, with speedups and abs
     threads: 4,
     placement: { ...cell.placement, cpus: [0, 1, 2, 3] },
   }));
-  const { tables } = await collectFiles({
+  const { charts } = await collectFiles({
     'small.json': bytes(runOf('small')),
     'large.json': bytes({ ...large, cells, config: { ...large.config, cpus: 4 } }),
   });
-  expect(tables).toHaveLength(1);
-  const [{ lines, absolute }] = tables;
+  expect(charts).toHaveLength(1);
+  const [{ lines, absolute }] = charts;
   expect(lines.map(({ name, figures }) => [name, figures.size])).toEqual([
     ['spsc-batch (one thread per CPU: 2 to 4 threads)', 2],
     ['spsc-cached (one thread per CPU: 2 to 4 threads)', 2],

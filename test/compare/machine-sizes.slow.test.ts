@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { answerFor } from '../../src/compare/answer.ts';
 import { casesOf } from '../../src/compare/cases.ts';
+import { chartsOf } from '../../src/compare/collect/charts.ts';
 import { Collection } from '../../src/compare/collect/collection.ts';
-import { tablesOf } from '../../src/compare/collect/table.ts';
 import { compareSides, sectionsOf } from '../../src/compare/compare.ts';
 import { matchSides } from '../../src/compare/match-cells.ts';
 import { curvesOf } from '../../src/compare/page/curves.ts';
@@ -88,13 +88,13 @@ test('collect has one row for the oversubscribed cases of both machines, and cla
   const collection = new Collection();
   for (const run of ([88, 4] as const).flatMap((cpus) => [runOf('locks', cpus), runOf(counters, cpus, 'default')]))
     collection.add(run, { path: run.runId, file: run.runId, student: null });
-  const tables = tablesOf(collection);
+  const charts = chartsOf(collection);
   for (const id of ['crowded', 'adding']) {
-    const lines = tables.flatMap(({ section, lines }) => (section.id === id ? lines : []));
+    const lines = charts.flatMap(({ section, lines }) => (section.id === id ? lines : []));
     const crowded = lines.filter(({ name }) => name.includes('oversubscribed: 8 to 16 threads on 2 to 4 CPUs'));
     expect(new Set(crowded.map(({ figures }) => figures.size))).toEqual(new Set([2]));
   }
-  const texts = tables
+  const texts = charts
     .filter(({ lab }) => lab === 'locks')
     .flatMap(({ section, lines }) => [section.title, ...lines.map(({ name }) => name)]);
   expect(texts.filter((text) => /one thread per CPU|, on 2 CPUs/i.test(text))).toEqual([]);

@@ -121,8 +121,8 @@ test('collect, its CSV file, the index and an export name the round trip', async
   const [lines, csv]: string[][] = [[], []];
   const collected = await collect([folder], new AbortController().signal, (text) => void csv.push(text));
   printCollection({ columns: 200, colour: false, line: (text = '') => lines.push(text) }, collected);
-  expect(lines.join('\n')).toMatch(/^m0 +60 ns .*\nm1 +450 ns /m);
-  expect(renderCollection(collected)).toMatch(/m1<\/th><td[^>]*>450 ns/);
+  expect(lines.join('\n')).toMatch(/^ +m0 +60 ns .*\n +m1 +450 ns /m);
+  expect(renderCollection(collected)).toMatch(/m1<\/b> <span><\/span><\/th><td[^>]*>450 ns/);
   expect(csv.join('')).toMatch(/0\.json,60\n.*1\.json,450\n/s);
   expect(readFileSync(writeIndex(folder, ['m1.json']), 'utf8')).toMatch(/m1 · .* · core-to-core round trip 450 ns/);
   expect(

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { caseTimes } from '../../src/compare/ci/case-times.ts';
+import { chartsOf } from '../../src/compare/collect/charts.ts';
 import { Collection } from '../../src/compare/collect/collection.ts';
-import { tablesOf } from '../../src/compare/collect/table.ts';
 import { compareSides } from '../../src/compare/compare.ts';
 import type { Against } from '../../src/compare/schema.ts';
 import { costRows, verdictText } from '../../src/compare/words.ts';
@@ -28,7 +28,7 @@ test.for([2, 5, 10])('%i runs have one value and one interval in a series, expor
   const times = new Map(caseTimes(sideOf(runs)).map(({ cell, figure }) => [cell.id, figure]));
   const collection = new Collection();
   for (const run of runs) collection.add(run, { path: run.runId, file: run.runId, student: null });
-  const collected = tablesOf(collection).flatMap((table) =>
+  const collected = chartsOf(collection).flatMap((table) =>
     (table.absolute ?? table).lines.flatMap(({ figures }) => [...figures.values()]),
   );
   const sections = summarize(mergeRuns(runs));

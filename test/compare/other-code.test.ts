@@ -6,10 +6,11 @@ import { speedAndVerdict } from '../../src/compare/case-text.ts';
 import { renderMarkdown } from '../../src/compare/ci/markdown.ts';
 import { changeOf, trendOf } from '../../src/compare/ci/trend.ts';
 import { trendTable } from '../../src/compare/ci/trend-summary.ts';
+import { chartsOf } from '../../src/compare/collect/charts.ts';
 import { findOutliers } from '../../src/compare/collect/outliers.ts';
 import { summaryOf } from '../../src/compare/collect/summary.ts';
-import { tablesOf } from '../../src/compare/collect/table.ts';
-import { summaryNotes, timeText } from '../../src/compare/collect/words.ts';
+import { timeText } from '../../src/compare/collect/times-table.ts';
+import { summaryNotes } from '../../src/compare/collect/words.ts';
 import { compareSides, gateOf } from '../../src/compare/compare.ts';
 import { caveats, costRows } from '../../src/compare/words.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
@@ -127,7 +128,7 @@ describe('collect', () => {
   test.each([[['a']], [['a', 'b']]])('prefers another case beside the machines %j, and marks its dots', (labels) => {
     const { collection, times } = collected([...labels.map((label) => run(label)), run('edited', ['ticket'])]);
     expect(new Set(times)).toEqual(new Set(['50.0 ns']));
-    expect(tablesOf(collection)[0].lines.map(({ name }) => name)).toContainEqual(
+    expect(chartsOf(collection)[0].lines.map(({ name }) => name)).toContainEqual(
       expect.stringMatching(/^mcs.*code differs/),
     );
   });

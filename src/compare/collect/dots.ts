@@ -3,8 +3,8 @@
 import { type Html, html, trusted } from '../../io/html/html.ts';
 import { logAxis } from '../../report/charts/axis.ts';
 import { seriesColour } from '../../results/text/series-style.ts';
+import type { Chart, Line } from './charts.ts';
 import type { Kind, Machine } from './collection.ts';
-import type { Line, Table } from './table.ts';
 import type { FigureText } from './words.ts';
 
 const HEIGHT_PX = 22;
@@ -34,13 +34,13 @@ export function scaleOf(lines: readonly Pick<Line, 'figures'>[], { divisor }: Fi
 
 export function renderAxis({ marks, position }: Scale, { mark }: FigureText): Html {
   const labels = marks.map((value) => html`<text x="${position(value).toFixed(2)}%" y="13">${mark(value)}</text>`);
-  return html`<svg class="dots" height="18" aria-hidden="true">${labels}</svg>`;
+  return html`<svg class="spread" height="18" aria-hidden="true">${labels}</svg>`;
 }
 
 /** @param out - machines to mark as outliers. */
 export function renderDots(
   line: Pick<Line, 'figures' | 'median'>,
-  table: Pick<Table, 'baseline'>,
+  chart: Pick<Chart, 'baseline'>,
   scale: Scale,
   colours: ReadonlyMap<Kind, number>,
   { text }: FigureText,
@@ -57,10 +57,10 @@ export function renderDots(
     return html`<circle ${trusted(place)} cy="${LEVELS_PX[at % LEVELS_PX.length]}" r="3.5"><title>${names}</title></circle>`;
   });
   const grid = scale.marks.map((value) =>
-    verticalLine(value === 1 && table.baseline !== null ? 'grid baseline' : 'grid', scale.position(value), 0),
+    verticalLine(value === 1 && chart.baseline !== null ? 'grid baseline' : 'grid', scale.position(value), 0),
   );
   const label = `${line.figures.size} machines, median ${text(line.median)}`;
-  return html`<svg class="dots" height="${HEIGHT_PX}" role="img" aria-label="${label}">${grid}${dots}${verticalLine('median', scale.position(line.median), 3)}</svg>`;
+  return html`<svg class="spread" height="${HEIGHT_PX}" role="img" aria-label="${label}">${grid}${dots}${verticalLine('median', scale.position(line.median), 3)}</svg>`;
 }
 
 function verticalLine(name: string, percent: number, margin: number): Html {

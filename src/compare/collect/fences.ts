@@ -2,8 +2,8 @@
 import { ASSUMED_FLOOR } from '../../results/caveats/noise-floor.ts';
 import type { Ratio } from '../../results/values/compare-cells.ts';
 import { quantile } from '../../stats/quantile.ts';
+import type { Chart, Line } from './charts.ts';
 import type { Machine } from './collection.ts';
-import type { Line, Table } from './table.ts';
 
 /** With fewer values, an odd one widens the fences so far that it is inside. */
 const MIN_VALUES = 5;
@@ -25,7 +25,7 @@ export function fencesOf(values: readonly number[]): Fences | null {
  * Returns the machines whose whole confidence interval is outside the fences of a chart's line. Machines of a kind are
  * compared with each other where there are enough of them; absolute values only then.
  */
-export function outsideFences({ figures }: Pick<Line, 'figures'>, { baseline }: Pick<Table, 'baseline'>): Machine[] {
+export function outsideFences({ figures }: Pick<Line, 'figures'>, { baseline }: Pick<Chart, 'baseline'>): Machine[] {
   const fencesAround = (some: readonly (readonly [Machine, Ratio])[]): Fences | null =>
     fencesOf(some.map(([, { estimate }]) => estimate));
   const kinds = Map.groupBy(figures, ([{ kind }]) => kind);

@@ -1,23 +1,29 @@
 /** Runs in the page of a collection: a click on a column's head sorts the machines. */
 
-const heads = [...document.querySelectorAll<HTMLTableCellElement>('.sortable thead th')];
+for (const wrapper of document.querySelectorAll<HTMLElement>('.sortable')) makeSortable(wrapper);
 
-for (const head of heads) {
-  const button = document.createElement('button');
-  button.append(...head.childNodes);
-  button.addEventListener('click', () => sortBy(head));
-  head.append(button);
+function makeSortable(wrapper: HTMLElement): void {
+  const rows = [...wrapper.querySelectorAll('tbody tr')];
+  const columns: (number | null)[][] = [[...rows.keys()], ...JSON.parse(wrapper.dataset.keys ?? '[]')];
+  const corner = document.createElement('th');
+  corner.scope = 'col';
+  corner.ariaSort = 'ascending';
+  corner.append('Machine');
+  wrapper.querySelector('thead td')?.replaceWith(corner);
+  for (const [at, head] of wrapper.querySelectorAll('thead th').entries()) {
+    const button = document.createElement('button');
+    button.append(...head.childNodes);
+    button.addEventListener('click', () => sortBy(head, rows, columns[at]));
+    head.append(button);
+  }
 }
 
-/** Times start with the fastest. Cells without a value stay last in both directions. */
-function sortBy(head: HTMLTableCellElement): void {
+/** Times start with the fastest. Rows without a value stay last in both directions. */
+function sortBy(head: Element, rows: readonly Element[], keys: readonly (number | null)[]): void {
   const isDescending = head.ariaSort === 'ascending';
   for (const other of head.parentElement?.children ?? []) other.ariaSort = null;
   head.ariaSort = isDescending ? 'descending' : 'ascending';
-  const rank = ({ cells }: HTMLTableRowElement): number => {
-    const { value } = cells[head.cellIndex].dataset;
-    return value ? Number(value) * (isDescending ? -1 : 1) : Number.MAX_VALUE;
-  };
-  const body = head.closest('table')?.tBodies[0];
-  body?.append(...[...body.rows].sort((a, b) => rank(a) - rank(b)));
+  const ranks = keys.map((key) => (key === null ? Number.MAX_VALUE : key * (isDescending ? -1 : 1)));
+  const order = [...rows.keys()].sort((a, b) => ranks[a] - ranks[b]);
+  rows[0].parentElement?.append(...order.map((at) => rows[at]));
 }

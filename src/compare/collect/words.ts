@@ -10,12 +10,11 @@ import { distinctDistances } from '../../results/values/distances.ts';
 import { labDistanceNotes, otherDistanceNotes } from '../distances.ts';
 import { DIFFERS_MARK } from '../summary.ts';
 import { SHARED_COSTS } from '../words.ts';
+import type { Chart } from './charts.ts';
 import type { Collection, Kind, Machine } from './collection.ts';
-import type { Column } from './columns.ts';
 import type { Missing } from './missing.ts';
 import type { Outlier } from './outliers.ts';
 import type { Summary } from './summary.ts';
-import type { Line, Table } from './table.ts';
 
 const MAX_REASONS = 3;
 
@@ -39,7 +38,7 @@ export function kindName({ machine: { cpu, topology, os } }: Kind): string {
 }
 
 /** What the figures of a table are, in a sentence. */
-export function quantityText({ baseline, lines }: Pick<Table, 'baseline' | 'lines'>): string {
+export function quantityText({ baseline, lines }: Pick<Chart, 'baseline' | 'lines'>): string {
   if (baseline !== null) {
     const { subject, backend } = baseline.cell;
     return `Speedup over ${subject} in ${BACKEND_NAMES[backend]} (${baseline.threadsText}) on the same machine.`;
@@ -66,7 +65,7 @@ export const RATIO_TEXT: FigureText = {
   number: times,
 };
 
-export function figureText({ baseline, lines }: Pick<Table, 'baseline' | 'lines'>): FigureText {
+export function figureText({ baseline, lines }: Pick<Chart, 'baseline' | 'lines'>): FigureText {
   if (baseline !== null) return RATIO_TEXT;
   const [{ metric }] = lines;
   if (metric.unit === 'ns') return { text: duration, mark: exactDuration, divisor: 1, unit: '', number: duration };
@@ -74,11 +73,6 @@ export function figureText({ baseline, lines }: Pick<Table, 'baseline' | 'lines'
   const number = (value: number) => significant(value / divisor);
   const mark = (value: number) => String(Number((value / divisor).toPrecision(3)));
   return { text: (value) => `${number(value)} ${unit}`, mark, divisor, unit, number };
-}
-
-/** `spsc-batched in WebAssembly` */
-export function lineName({ name, backend }: Line): string {
-  return `${name} in ${BACKEND_NAMES[backend]}`;
 }
 
 export function markedName({ name, isBusy, conditions }: Machine): string {
@@ -97,18 +91,11 @@ export function roundTripText({ roundTripsNs }: Machine): string {
   return listed(distinctDistances(roundTripsNs).map((ns) => shortDuration(ns)));
 }
 
-export function timeText({ times, withOtherCode }: Column, machine: Machine): string {
-  const ns = times.get(machine);
-  if (ns === undefined) return '–';
-  return (withOtherCode.includes(machine) ? DIFFERS_MARK : '') + duration(ns);
-}
-
 /** What limits the summary and the winners. */
 export function summaryNotes({ machines, groups }: Summary, { methods, excluded }: Collection): string[] {
   const busy = machines.filter(({ isBusy }) => isBusy).length;
   const columns = groups.flatMap((group) => group.columns);
   return [
-    columns.some(({ times }) => times.size < machines.length) && 'A dash: the machine has no result for that case.',
     columns.some(({ withOtherCode }) => withOtherCode.length > 0) &&
       `${DIFFERS_MARK}: measured with different code than the unmarked times of its column.`,
     busy > 0 &&

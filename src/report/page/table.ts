@@ -13,8 +13,14 @@ import { scrolling } from './section.ts';
 /** About one pixel, so that the smallest value still has a bar. */
 const MIN_BAR_SHARE = 0.003;
 
+/** A chart between the names and the values, with a strip for each row. */
+export interface Strips {
+  readonly axis: Html;
+  readonly rows: readonly Html[];
+}
+
 /** @param bars - one for each row, beside the table's `barColumn`. */
-export function renderTable(table: ShownTable, bars: readonly TableBar[] = []): Html {
+export function renderTable(table: ShownTable, bars: readonly TableBar[] = [], strips?: Strips): Html {
   const { title, heads, columns, rows, barColumn } = table;
   const barsOfSeries = seriesBars(table);
   // A bar follows the value that it shows, so that the value cannot be taken for the end of an interval.
@@ -32,11 +38,11 @@ export function renderTable(table: ShownTable, bars: readonly TableBar[] = []): 
       group !== rows[at - 1]?.group &&
       html`<tr class="group"><th scope="colgroup" colspan="${1 + head.length}">${group}</th></tr>`;
     const start = name === '' ? html`<td></td>` : html`<th scope="row"><b>${name}</b> <span>${detail}</span></th>`;
-    return html`${heading}<tr>${start}${cells}</tr>`;
+    return html`${heading}<tr>${start}${renderStrip(strips?.rows[at])}${cells}</tr>`;
   });
   // On a phone the bars have no head, and do not stand beside their column.
   const barred = heads.length > 1 && heads[barColumn] !== '' && `The bars show the column “${heads[barColumn]}”. `;
-  const content = html`<table><thead><tr><td></td>${head}</tr></thead><tbody>${body}</tbody></table>`;
+  const content = html`<table><thead><tr><td></td>${renderStrip(strips?.axis)}${head}</tr></thead><tbody>${body}</tbody></table>`;
   const caption = [barKey(table, bars), seriesBarsNote(table), captionWithNotes(table)].filter(Boolean).join(' ');
   const kind = columns.some(({ series }) => series !== undefined) ? 'screen series' : 'screen';
   return html`<figure class="${kind}"><p class="caption"><b>${title}</b></p>${scrolling(title, content)}<figcaption data-bars="${barred}${barScaleSentence(barScale(table))}">${caption}</figcaption></figure>`;
@@ -46,6 +52,10 @@ export function renderTable(table: ShownTable, bars: readonly TableBar[] = []): 
 export function seriesName(name: string, series: number): Html {
   const dot = html`<svg viewBox="0 0 2 2" aria-hidden="true"><circle cx="1" cy="1" r="1" fill="${seriesColour(series)}"/></svg>`;
   return html`<span class="side">${dot}${name}</span>`;
+}
+
+function renderStrip(strip: Html | undefined): Content {
+  return strip && html`<td class="strip">${strip}</td>`;
 }
 
 function renderHead(text: string, { series, detail, isText }: ShownColumn): Html {

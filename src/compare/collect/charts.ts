@@ -1,4 +1,4 @@
-/** What a page and a terminal show of a collection: a line for each cell, with a figure for each machine. */
+/** The charts of a collection: a line for each case, with a dot for each machine. */
 
 import type { Cell, Section } from '../../results/format/schema.ts';
 import { sweptLabel } from '../../results/text/cell-name.ts';
@@ -20,7 +20,7 @@ export interface Line {
   readonly withOtherCode: readonly Machine[];
 }
 
-export interface Table extends Pick<Comparison, 'lab' | 'section'> {
+export interface Chart extends Pick<Comparison, 'lab' | 'section'> {
   /** `null`: the figures are absolute. */
   readonly baseline: Comparison['baseline'];
   /** Best first. */
@@ -28,23 +28,23 @@ export interface Table extends Pick<Comparison, 'lab' | 'section'> {
   readonly machines: ReadonlySet<Machine>;
   /** Cells that too few machines have measured to show them. */
   readonly left: number;
-  /** The same section in the unit of its metric, if this table has speedups. */
-  readonly absolute: Table | null;
+  /** The same section in the unit of its metric, if this chart has speedups. */
+  readonly absolute: Chart | null;
 }
 
 /**
- * A table for each section and baseline. Machines differ in their number of CPUs, and so in what they measure: cells that
+ * A chart for each section and baseline. Machines differ in their number of CPUs, and so in what they measure: cells that
  * less than half as many machines have as the most common cell of the section are left out.
  */
-export function tablesOf({ comparisons }: Collection): Table[] {
+export function chartsOf({ comparisons }: Collection): Chart[] {
   const sections = Map.groupBy(comparisons.values(), ({ lab, section }) => JSON.stringify([lab, section.id]));
   return [...sections.values()]
     .flatMap((alike) => {
       const sizes = alike.flatMap(({ medians }) => [...medians.values()].map(({ figures }) => figures.size));
       const fewest = Math.max(0, ...sizes) / 2;
-      return alike.map((comparison): Table => {
-        const absolute = tableOf({ ...comparison, baseline: null }, comparison.medians, fewest);
-        const ratios = tableOf(comparison, comparison.ratios, fewest);
+      return alike.map((comparison): Chart => {
+        const absolute = chartOf({ ...comparison, baseline: null }, comparison.medians, fewest);
+        const ratios = chartOf(comparison, comparison.ratios, fewest);
         return ratios.lines.length === 0 ? absolute : { ...ratios, absolute };
       });
     })
@@ -52,7 +52,7 @@ export function tablesOf({ comparisons }: Collection): Table[] {
     .sort((a, b) => (a.lab < b.lab ? -1 : a.lab > b.lab ? 1 : 0));
 }
 
-function tableOf({ lab, section, baseline }: Comparison, rows: ReadonlyMap<string, Row>, fewest: number): Table {
+function chartOf({ lab, section, baseline }: Comparison, rows: ReadonlyMap<string, Row>, fewest: number): Chart {
   const shown = [...rows.values()].filter(({ figures }) => figures.size >= fewest);
   const lines = namesOf(shown, section).map((name, at) => lineOf(shown[at], name));
   const better = baseline !== null || lines[0]?.metric.better === 'higher' ? 1 : -1;
