@@ -44,6 +44,8 @@ export const overview: OverviewSpec = {
       of: { section: 'hop' },
       than: callTo('same-thread'),
       sentence: (ratio) => `A message to a spinning thread takes ${ratio} as long as a function call`,
+      asTwoValues: (message, call) =>
+        `A message to a spinning thread takes ${message.value}, but a function call ${call.value}`,
       cause: 'The message needs an atomic operation and a cache line from the other core.',
     },
     {
@@ -51,6 +53,8 @@ export const overview: OverviewSpec = {
       of: { section: 'wake-ups', subject: 'park' },
       than: { section: 'hop' },
       sentence: (ratio) => `Waking a sleeping thread takes ${ratio} as long as a message to a spinning one`,
+      asTwoValues: (wakeUp, message) =>
+        `Waking a sleeping thread takes ${wakeUp.value}, but a message to a spinning one only ${message.value}`,
       cause: 'A wake-up needs system calls, the scheduler and a context switch.',
     },
     {
@@ -58,6 +62,8 @@ export const overview: OverviewSpec = {
       of: callTo('new-thread'),
       than: callTo('other-thread'),
       sentence: (ratio) => `Starting a worker takes ${ratio} as long as a task for a thread pool`,
+      asTwoValues: (start, task) =>
+        `Starting a worker takes ${start.value}, but a task for a thread pool only ${task.value}`,
       cause: 'Each worker creates a V8 isolate and loads its modules.',
     },
   ],

@@ -73,6 +73,8 @@ export const overview: OverviewSpec = {
       than: { section: 'own' },
       sentence: (ratio, handoff) =>
         `A cache-line handoff (one way, by compare-and-swap) takes ${handoff.value && `${handoff.value}, which is `}${ratio} as long as a local compare-and-swap`,
+      asTwoValues: (handoff, local) =>
+        `A cache-line handoff (one way, by compare-and-swap) takes ${handoff.value}, but a local compare-and-swap only ${local.value}`,
       cause: 'The operation waits for its cache line to arrive from the other core.',
     },
     {
@@ -81,6 +83,8 @@ export const overview: OverviewSpec = {
       than: HANDOFF,
       quantity: ONE_WAY,
       sentence: (ratio) => `A handoff between parked threads takes ${ratio} as long as between spinning ones`,
+      asTwoValues: (parked, spinning) =>
+        `A handoff takes ${parked.value} between parked threads, but ${spinning.value} between spinning ones`,
       cause: 'Each wake-up needs system calls and the scheduler.',
     },
   ],

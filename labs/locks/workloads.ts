@@ -2,6 +2,7 @@
 import { COSTS_SECTION, WAITS_LOOP } from '../../src/lab/plan/timed-waits.ts';
 import {
   atThreads,
+  type Backend,
   fastestOf,
   isObject,
   type LockSpec,
@@ -28,11 +29,16 @@ export function mainLocks(lock: LockSpec): MeasuredFrom {
   return isInMainTable(lock) || (isAlgorithm(lock) && 'thorough');
 }
 
+/** For a section in WebAssembly, from which `mutex()` cannot be called. */
+export function isInUsualBackend(lock: LockSpec, backend: Backend | undefined): boolean {
+  return backend !== 'js' || isObject(lock);
+}
+
 const common = {
   scenario: 'contended',
   effort: 'default',
-  subjects: mainLocks,
-  backends: { js: false },
+  subjects: (lock: LockSpec, backend?: Backend) => isInUsualBackend(lock, backend) && mainLocks(lock),
+  backends: { js: 'thorough' },
   baseline: isFutex,
   views: ['strategies'],
 } as const;
@@ -56,8 +62,7 @@ export const protectedData: SectionSpec = sectionFor('lock', {
     'Threads with a CPU each acquire one lock, update 16 cache lines, release it, and compute for a random time of 200 ns on average.',
   law: 'a handoff transfers the cache lines of the data as well as those of the lock',
   scenario: 'protected-data',
-  subjects: (lock) => (isObject(lock) ? 'thorough' : mainLocks(lock)),
-  backends: { js: 'thorough' },
+  subjects: mainLocks,
   sweep: (context) => onePerCpu(context, [{}]),
   baseline: (lock, backend) => isFutex(lock) && backend === 'wasm',
   views: ['strategies', 'handoffs'],
@@ -85,7 +90,7 @@ export const thinkTime: SectionSpec = sectionFor('lock', {
 export const costs: SectionSpec = sectionFor('lock', {
   ...COSTS_SECTION,
   effort: 'default',
-  subjects: (lock) => isObject(lock) || mainLocks(lock),
+  subjects: mainLocks,
   backends: { wasm: false },
   baseline: isObject,
   views: ['strategies'],

@@ -108,6 +108,8 @@ function slower(column: Part, place: Place, where: string, cause: string): Findi
     than: { ...column, ...at('apart') },
     quantity: COST,
     sentence: (ratio) => `Each ${column.name} takes ${ratio} as long with both threads pinned ${where}`,
+    asTwoValues: (there, apart) =>
+      `Each ${column.name} takes ${there.value} with both threads pinned ${where}, but ${apart.value} on two cores`,
     cause,
   };
 }

@@ -1,6 +1,7 @@
 import { counted } from '../../src/io/counted.ts';
 import type { OverviewSpec, TableSpec } from '../../src/lab/conclude/overview.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
+import type { Cell } from '../../src/results/format/schema.ts';
 import { PROTOCOLS } from './protocols.ts';
 
 const CONTINENTS = { section: 'links', params: { continents: 3 } };
@@ -43,12 +44,13 @@ export const overview: OverviewSpec = {
       of: ON_THREADS,
       than: OWNER,
       quantity: COST,
-      sentence(ratio, { threads, placement }) {
-        const cpus = new Set(placement.cpus).size;
-        const shared = placement.pinned && cpus < threads ? ` that share ${counted(cpus, 'CPU')}` : '';
-        return `An update takes ${ratio} as long with Raft on ${threads} threads${shared} as with one owner thread`;
-      },
+      sentence: (ratio, raft) =>
+        `An update takes ${ratio} as long with ${raftOnThreads(raft)} as with one owner thread`,
+      asTwoValues: (raft, owner) =>
+        `An update takes ${raft.value} with ${raftOnThreads(raft)}, but ${owner.value} with one owner thread`,
       cause: 'Raft encodes, decodes and handles several messages, whereas an owner only exchanges cache lines.',
+      // Threads that share CPUs also wait for the scheduler.
+      explains: (raft) => !sharesCpus(raft),
     },
     {
       table: UPDATE,
@@ -56,7 +58,18 @@ export const overview: OverviewSpec = {
       than: ON_THREADS,
       quantity: COST,
       sentence: (ratio) => `On three simulated continents, Raft takes ${ratio} as long as on threads`,
+      asTwoValues: (far, near) =>
+        `An update with Raft takes ${far.value} on three simulated continents, but ${near.value} on threads`,
       cause: 'Raft waits for a majority of the replicas, and any majority spans two continents.',
     },
   ],
 };
+
+function raftOnThreads(raft: Cell): string {
+  const shared = sharesCpus(raft) ? ` that share ${counted(new Set(raft.placement.cpus).size, 'CPU')}` : '';
+  return `Raft on ${raft.threads} threads${shared}`;
+}
+
+function sharesCpus({ threads, placement }: Cell): boolean {
+  return placement.pinned && new Set(placement.cpus).size < threads;
+}

@@ -74,7 +74,9 @@ test('a named algorithm that the overview lacks is printed all the same', () => 
 
 test('a section without a takeaway gets the finding about its own cases', () => {
   const { overview } = concluded(labs.get('waiting')!, recordedRun('waiting'), subjects);
-  expect(overview.findings.find(({ section }) => section === 'crowded')?.sentence).toMatch(/^When threads share CPUs/);
+  expect(overview.findings.find(({ section }) => section === 'crowded')?.sentence).toMatch(
+    /^With 8 threads on 2 CPUs, spinning/,
+  );
 });
 
 test('--param keeps the lab’s choice', async () => {

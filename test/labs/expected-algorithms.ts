@@ -1,7 +1,7 @@
 /** What we expect of the algorithms on any machine, by lab. */
 
 import { LOST_SHARE } from '../../labs/counters/lost-share.ts';
-import { isFifo, parksOutOfOrder } from '../../labs/locks/subjects.ts';
+import { isFifo, isPlainMutex } from '../../labs/locks/subjects.ts';
 import { isFloor, isRaw } from '../../labs/ringbuf/subjects.ts';
 import { EXTRA_LOAD } from '../../labs/tail/laws.ts';
 import { isPlainQueue } from '../../src/lab/subject-predicates.ts';
@@ -134,7 +134,7 @@ const locks: Expectations = {
     is: { below: 0.5 },
   },
   'unfair parking locks do not collapse when oversubscribed': {
-    rows: { section: 'crowded', subjects: parksOutOfOrder, take: 'each' },
+    rows: { section: 'crowded', subjects: isPlainMutex, take: 'each' },
     than: { threads: 'same-cpus' },
     is: { above: 0.5 },
   },

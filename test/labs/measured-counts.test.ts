@@ -72,7 +72,7 @@ test.for(['quick', 'default'] as const)(
     expect(tables[0].rows.map(({ name }) => name)).toEqual(['ticket', 'mcs', 'tas', 'ttas', 'ttas-backoff', 'futex']);
     expect(text).toMatch(/ttas-backoff like ttas, backs off [█▌]+ 25 ns 1\.0 %/);
     expect(text).toMatch(/ticket FIFO order, mostly spins █+ 500 µs 90 %/);
-    expect(text).toContain('ticket takes 5,000x as long as tas');
+    expect(text).toContain('an acquisition takes 500 µs with ticket, but 100 ns with tas');
     expect(text).toContain('backoff makes ttas 4.0x as fast. The lock changes hands less often');
   },
 );
@@ -91,14 +91,14 @@ test('an algorithm that the user names gets a row and its count', () => {
 test('the row of Atomics.wait is a barrier that sleeps', () => {
   const { text } = barriers(({ params }, ops) => (params.spins === 0 ? 15 * ops : 0));
   expect(text).toMatch(
-    /Atomics\.wait sleeps at once █+ 9\.0 µs 15 60 µs spin, then wait parking ▌ 300 ns <0\.001 60 µs/,
+    /Atomics\.wait sleeps at once █* ?9\.0 µs 15 60 µs spin-then-wait spins first ▌? ?300 ns <0\.001 60 µs/,
   );
   expect(text).toContain('at once takes 30x as long as one that spins first');
   expect(text).toContain('central takes 20x as long');
 });
 
 test('a system that reports no context switches gets no column of sleeps', () => {
-  expect(barriers(() => null).tables[0].heads).toEqual(['16 threads', '64 threads, 16 CPUs']);
+  expect(barriers(() => null).tables[0].heads).toEqual(['16 threads', '64 threads on 16 CPUs']);
 });
 
 test('the hidden retries of an atomic add are not shown as zero', () => {

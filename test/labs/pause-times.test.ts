@@ -23,7 +23,9 @@ test.for<[string, Partial<LabResult>, 'js' | 'wasm', string, string]>([
   const rings = inventedScreen('ringbuf', { ...RINGS, choice }, () => 100, change);
   expect(rings.tables[0].caption).toContain(`backoff of 32 ${backoff}`);
   const locks = inventedScreen('locks', { shape: {}, sections: ['contended', 'crowded'], choice }, () => 5000, change);
-  expect(locks.tables.flatMap(({ notes }) => notes)).toContain(`A spinning thread sleeps briefly after ${nap}.`);
+  expect(locks.tables.flatMap(({ onScreen }) => onScreen?.notes)).toContain(
+    `After spinning for ${nap}, a thread sleeps briefly so that others can run.`,
+  );
 });
 
 const { record } = inventedScreen('ringbuf', RINGS, () => 100);

@@ -45,11 +45,11 @@ const RUNS = [
 ];
 
 describe.for(RUNS)('%s', ([, recordOf]) => {
-  test('fits its lines, with at most two below each table', () => {
+  test('fits its lines, with at most three below each table, of which one explains the marks', () => {
     const { tables, lines } = screenFor(recordOf());
     const bodies = screenTables(tables).map(({ table }) => renderOverviewTable(table, OPTIONS).split('\n').length);
     const blocks = lines.join('\n').split('\n\n');
-    for (const [at, body] of bodies.entries()) expect(blocks[at].split('\n').length - body).toBeLessThanOrEqual(2);
+    for (const [at, body] of bodies.entries()) expect(blocks[at].split('\n').length - body).toBeLessThanOrEqual(3);
     expect(lines.length).toBeLessThanOrEqual(MAX_LINES + (tables[0].shaded ? bodies[0] : 0));
   });
 

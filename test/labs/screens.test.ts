@@ -35,10 +35,10 @@ const DECISIONS: Readonly<Record<string, RegExp>> = {
   latency: /takes 32 ns/,
   'line-state': /6\.6x as long/,
   litmus: /store buffering 46 % .* store buffer for its cache line/,
-  locks: /mcs-park takes \S+ as long as futex.* must wake the next thread.* use mutex\(\)/,
+  locks: /with mcs-park, but \S+ ns with futex.* must wake the next thread.* use mutex\(\)/,
   numa: /one NUMA node/,
   pinning:
-    /Pinning gives no clear speedup or slowdown for a round trip .* CI .* 760x as long with both threads pinned on one CPU/,
+    /Pinning gives no clear speedup or slowdown for a round trip .* CI .* µs with both threads pinned on one CPU, but 370 ns/,
   replication: /Raft on 4 threads that share 2 CPUs/,
   ringbuf:
     /spsc-lamport .* spsc-padded .* spsc-cached .* backs off for .* as fast as the textbook ring.* 37x.* use ring\(\)/,

@@ -177,7 +177,7 @@ describe('false sharing', () => {
   const isPaddedStore = ({ subject, params }: Cell) => subject === 'per-thread' && params.strideBytes >= 64;
 
   describe('padded stores are', () => {
-    inEachOutcome((time) => said(run, (cell) => isPaddedStore(cell) && time), 'store buffer', {
+    inEachOutcome((time) => said(run, (cell) => isPaddedStore(cell) && time), 'only copy of its cache line', {
       faster: /stores 4 bytes apart take 4\.0x as long as 64 bytes apart.*at least 64 bytes apart/s,
       'slightly faster': /stores 4 bytes apart take 1\.1x as long.*costs little here/s,
       equal: /stores 4 bytes apart are not clearly slower than 64 bytes apart.*no significant cost/s,

@@ -51,13 +51,21 @@ describe('the locks lab', () => {
   );
   const valuesOf = (table: number, lock: string) => tables[table].rows.find(({ name }) => name === lock)?.values;
 
-  test('opens with eight locks on six workloads, in three groups', () => {
+  test('opens with eight locks and mutex() on six workloads, whose names give their sizes', () => {
     const { rows } = tables[0];
     const groups = [...Map.groupBy(rows, ({ group }) => group).values()];
     expect(groups.map((group) => group.map(({ name }) => name))).toEqual([
       ['tas', 'ttas', 'ttas-backoff'],
       ['ticket', 'mcs', 'mcs-park'],
       ['futex', 'adaptive'],
+      ['mutex()'],
+    ]);
+    expect(valuesOf(0, 'mutex()')).not.toContain('–');
+    expect(tables[0].heads.slice(2)).toEqual([
+      '16 cache lines protected',
+      '1 µs of work outside',
+      'held for 20 µs',
+      '8 threads on 2 CPUs',
     ]);
     expect(new Set(rows.flatMap(({ cells }) => cells).filter((id) => id?.includes('/wasm/'))).size).toBe(48);
     expect(valuesOf(0, 'ttas')).toEqual(['30 ns', '60 ns', '400 ns', '800 ns', '21 µs', '90 ns']);

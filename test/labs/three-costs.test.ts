@@ -54,10 +54,23 @@ describe('the lock lab', () => {
     expect(starvation(record)?.sentence).toMatch(/^adaptive and futex .*45 ms.*100 µs/);
   });
 
+  test('leads with every lock that the chart marks, and says how long mutex() waits', () => {
+    const run = locks({ futex: STARVED, 'ttas-backoff': [[60, 60, 60, 60, 60, 60], 3000] });
+    const marked = run.tables[0].rows.filter(({ figures }) => figures.some((figure) => figure?.problem));
+    expect(marked.map(({ name }) => name)).toEqual(['ttas-backoff', 'futex']);
+    expect(run.record.headline).toMatch(
+      /^ttas-backoff and futex can starve .* 60 ms with ttas-backoff.* mutex\(\), it was 100 µs/,
+    );
+  });
+
+  test('draws no contrast with a ticket lock that waits almost as long', () => {
+    const run = locks({ futex: STARVED, ticket: [[9, 10, 10, 12, 12, 20], 1] });
+    expect(starvation(run.record)?.sentence).toMatch(/45 ms with futex, and 11 ms with ticket/);
+  });
+
   test.for<[string, Record<string, Waits>]>([
     ['a stall of the machine', { futex: [STARVED[0], 3] }],
     ['a short wait', { futex: [[1, 1, 2, 2, 3, 50], 1600] }],
-    ['a wait that ticket has too', { futex: STARVED, ticket: [[9, 10, 10, 12, 12, 20], 1] }],
   ])('does not call %s starvation', ([, waits]) => {
     expect(starvation(locks(waits).record)).toBeUndefined();
   });

@@ -76,7 +76,7 @@ describe('barriers', () => {
   ] as const)('a spin that is followed by %d sleeps is said to avoid them: %s', ([sleeps, isSaid]) => {
     const counted = withCounts(run, 'voluntarySwitches', (cell) => (isAtOnce(cell) ? 1 : sleeps));
     const [headline] = findingsOf(counted, (cell) => (isAtOnce(cell) ? 30_000 : 1000));
-    expect(headline).toMatch(/^In a tight loop .* 30x as long/);
+    expect(headline).toMatch(/^With 2 threads in a tight loop, .* 30x as long/);
     expect(headline.includes('A short spin avoids')).toBe(isSaid);
   });
 
@@ -100,7 +100,7 @@ describe('barriers', () => {
       if (cell.placement.oversubscribed) return name === 'parking' ? 1000 : 9000;
       return isAtOnce(cell) ? 30_000 : name === 'dissemination' ? 300 : 1000;
     });
-    expect(screenFindings(record.overview)[2].sentence).toMatch(/^When threads share CPUs.* 9\.0x/);
+    expect(screenFindings(record.overview)[2].sentence).toMatch(/^With 32 threads on 8 CPUs.* 9\.0x/);
   });
 
   test('the choice of a quick run rests on its own row', () => {

@@ -45,7 +45,7 @@ test('a cell has its time, and a shade that depends on the ratio but not on the 
   });
 });
 
-test('the page and the slide open with the declared table, and the JavaScript workloads follow the advice', async () => {
+test('the page and the slide open with the declared table, which has the recommended lock', async () => {
   const [declared, costs] = locks.overview!.tables;
   const { page, table: slide } = await renderReport(locks, SOURCE);
   const [opening] = /<h1.*?<h2/s.exec(page)!;
@@ -55,15 +55,14 @@ test('the page and the slide open with the declared table, and the JavaScript wo
   const marked = (value: string) => (value === '~150 ns' ? `${value}†` : value);
   const transposed = declared.heads.map((head, at) => [head, ...declared.rows.map(({ values }) => marked(values[at]))]);
   expect(rows).toEqual(transposed);
-  expect(heads.slice(-8)).toEqual(declared.rows.map(({ name }) => name));
-  expect(groups).toEqual(['unfair spinning', 'FIFO', 'unfair sleeping']);
-  expect(figure.match(/(?<=colspan=")\d/g)).toEqual(['3', '3', '2']);
+  expect(heads.slice(-9)).toEqual(declared.rows.map(({ name }) => name));
+  expect(groups).toEqual(['unfair spinning', 'FIFO', 'unfair sleeping', 'called from JavaScript']);
+  expect(figure.match(/(?<=colspan=")\d/g)).toEqual(['3', '3', '2', '1']);
   expect(opening).toContain(`<b>${costs.onScreen?.title}</b>`);
-  expect(figure).not.toContain('mutex()');
-  expect(/id="choice".*?<\/section>/s.exec(page)![0]).toMatch(/class="board".*mutex\(\)/s);
+  expect(/id="choice".*?<\/section>/s.exec(page)![0]).not.toContain('class="board"');
 
   expect(slide!.table.rows.map(({ name, values }) => [name, ...values])).toEqual(transposed);
-  expect(slide!.shading!.shades[0]).toEqual([1, 1, 0, 6, 4, 0, 0, 0]);
+  expect(slide!.shading!.shades[0]).toEqual([1, 1, 0, 6, 4, 0, 0, 0, 0]);
 });
 
 test('a broken lock is marked in the declared table, and does not win', () => {

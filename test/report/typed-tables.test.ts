@@ -42,7 +42,7 @@ describe('a column of waits in a shaded table', async () => {
       ['wait', 'lower', false],
       ['sleeps', null, false],
     ]);
-    const [, time, wait] = table.rows.at(-1)!.figures;
+    const [, time, wait] = table.rows.find(({ name }) => name === 'adaptive')!.figures;
     expect([time?.low, time?.estimate, time?.high, wait?.estimate]).toEqual([
       ...Array(3).fill(expect.closeTo(10, 1)),
       40_000,

@@ -10,18 +10,20 @@ import { median } from '../../stats/median.ts';
 import { CPUS_BUSY } from './counts.ts';
 import type { Findings } from './findings.ts';
 import type { Part, QuestionSpec, TableSpec } from './overview.ts';
-import { type Filter, pick, pickAll } from './pick.ts';
+import { pick, pickAll } from './pick.ts';
 import { type Compared, medianOf, type Quantity, unpaired } from './quantities.ts';
 
 /** The machine's own stalls make even a FIFO lock wait for milliseconds in some trials, but seldom in most of them. */
 const MIN_STARVED_NS = 5e6;
 /** A stall stops the other threads too, so only a thread that each of them has overtaken this often has starved. */
 const MIN_OVERTAKES_PER_THREAD = 100;
-/** A finding needs a wait that is this many times as long as with the fair lock. */
+/** Longest waits scatter so much that a smaller ratio is no contrast. */
 const MIN_WAIT_RATIO = 5;
 
+const RECOMMENDED = 'mutex()';
+
 const SLEEPER_CAUSE = 'The holder takes an unfair lock again before the waiter has woken up.';
-const GENERAL_CAUSE = 'The thread that releases the lock takes it again before the waiting thread does.';
+const GENERAL_CAUSE = 'The thread that releases the lock takes it again before the waiter does.';
 
 const MEDIAN_LOG_WAIT = medianOf('log-longest-wait', '', (trial) => Math.log(longestWaitIn(trial)));
 
@@ -103,50 +105,42 @@ function starves(row: SummaryRow, found: Findings): boolean {
 }
 
 /**
- * Returns the finding that some locks starve a thread. A run states it only if they do.
+ * Returns the finding that some locks starve a thread, which are those that the chart marks. A run states it only if any does.
  *
  * @param table - it has the column of the longest waits, and names its section.
  * @param fair - the lock that they are compared with.
- * @param isSuspect - selects the built-in locks that the finding may name. It may name any of the user's.
  */
-export function starvationFinding(
-  table: TableSpec,
-  fair: string,
-  isSuspect: (lock: LockSpec) => boolean,
-): QuestionSpec {
-  const lockIn = (found: Findings, row: SummaryRow): LockSpec => found.subject(row) as LockSpec;
-  const waitOf = (found: Findings, row: SummaryRow | undefined): Figure | undefined =>
-    found.figure(row, undefined, {}, LONGEST_WAIT).at(0);
-  const fairWait = (found: Findings): Figure | undefined => waitOf(found, pick(found, { ...table, subject: fair }));
-  const starving: Filter = {
-    where: (row, found) =>
-      (isSuspect(lockIn(found, row)) || found.record.request?.choice.mine?.includes(row.cell.subject) === true) &&
-      starves(row, found) &&
-      Number(waitOf(found, row)?.estimate) >= MIN_WAIT_RATIO * Number(fairWait(found)?.estimate),
-  };
+export function starvationFinding(table: TableSpec, fair: string): QuestionSpec {
+  const waitOf = (found: Findings, subject: string): Figure | undefined =>
+    found.figure(pick(found, { ...table, subject }), undefined, {}, LONGEST_WAIT).at(0);
   return {
     table,
-    of: { ...starving, take: 'worst' },
+    of: { where: starves, take: 'worst' },
     than: fair,
     quantity: LONGEST_WAIT,
     isWarning: true,
     answer({ figure, of, than }, found) {
-      const rows = pickAll(found, { ...table, ...starving });
-      const names = found.record.cells
-        .filter((cell) => rows.some((row) => row.cell.id === cell.id))
-        .map(({ subject }) => subjectName(subject));
-      const wait = waitOf(found, pick(found, { ...table, subject: of.subject })) as Figure;
-      const longest = `${wait.isLowerBound ? 'at least ' : ''}${statedValue(wait)}`;
-      const fairClause = fairWait(found)?.isLowerBound ? `and at least ${than.value}` : `but only ${than.value}`;
+      const rows = pickAll(found, { ...table, where: starves });
+      const waitNs = (subject: string): number => Number(waitOf(found, subject)?.estimate);
+      const subjects = rows.map(({ cell }) => cell.subject).sort((a, b) => waitNs(b) - waitNs(a));
+      const [longest, fairWait] = [of, than].map(({ subject }) => waitOf(found, subject) as Figure);
+      const isMuchShorter = !fairWait.isLowerBound && longest.estimate >= MIN_WAIT_RATIO * fairWait.estimate;
+      const waits = `${waitText(longest)} with ${of.name}, ${isMuchShorter ? 'but only' : 'and'} ${waitText(fairWait)} with ${than.name}`;
+      const objectWait = [of.subject, fair].includes(RECOMMENDED) ? undefined : waitOf(found, RECOMMENDED);
       return {
-        sentence: `${listed(names)} can starve a thread: the longest wait was ${longest} with ${of.name}, ${fairClause} with ${than.name}`,
-        cause: rows.every((row) => sleeps(lockIn(found, row))) ? SLEEPER_CAUSE : GENERAL_CAUSE,
+        sentence: `${listed(subjects.map(subjectName))} can starve a thread: the longest wait was ${waits}`,
+        remarks: [objectWait && `With ${RECOMMENDED}, it was ${waitText(objectWait)}`],
+        cause: rows.every((row) => sleeps(found.subject(row) as LockSpec)) ? SLEEPER_CAUSE : GENERAL_CAUSE,
         isCauseCounted: true,
         // The sentence states two values of the table, and no ratio that an interval could belong to.
         figure: { ...figure, low: null, high: null },
       };
     },
   };
+}
+
+export function waitText(wait: Figure): string {
+  return `${wait.isLowerBound ? 'at least ' : ''}${statedValue(wait)}`;
 }
 
 function sleeps({ waiting }: LockSpec): boolean {

@@ -16,6 +16,8 @@ import { COST } from './quantities.ts';
 
 export interface TableNotes {
   readonly inReport: string[];
+  /** What the marks beside the values mean, for the screen. */
+  readonly marks: string[];
   /** The most important comes first, because the screen has room for only two lines. */
   readonly onScreen: string[];
 }
@@ -33,6 +35,7 @@ export function tableNotes(found: Findings, grid: Grid, entries: readonly Entry[
   const limits = [
     sharesOneCpu(found, entries) && 'The threads share one CPU, so no cache line moves between cores.',
     spec.note?.(found),
+    napNote(found, entries),
     ...superlinearNotes(grid),
     stopsShort(found, grid, threads) &&
       `The measured thread counts end at ${threads}, short of the ${found.cpus} CPUs.`,
@@ -43,11 +46,7 @@ export function tableNotes(found: Findings, grid: Grid, entries: readonly Entry[
   const sumsTimes = entries.some(
     ({ row, than, figure }) => !than && figure?.quantity === COST.id && sumsThreads(row.cell),
   );
-  const settings = [
-    objectsNote(record, cells),
-    napNote(found, entries),
-    ...parts.map((part) => part.reportNote?.(found)),
-  ];
+  const settings = [objectsNote(record, cells), ...parts.map((part) => part.reportNote?.(found))];
   return {
     inReport: distinct([
       sumsTimes && SUMMED_NOTE,
@@ -57,14 +56,8 @@ export function tableNotes(found: Findings, grid: Grid, entries: readonly Entry[
       ...meanings,
       ...settings,
     ]),
-    onScreen: distinct([
-      hasNoisyValue && NOISY_NOTE,
-      ...marks,
-      ...limits,
-      ...meanings,
-      sumsTimes && SUMMED_NOTE,
-      barsNote(grid, barColumn),
-    ]),
+    marks: distinct([hasNoisyValue && NOISY_NOTE, ...marks]),
+    onScreen: distinct([...limits, ...meanings, sumsTimes && SUMMED_NOTE, barsNote(grid, barColumn)]),
   };
 }
 

@@ -7,6 +7,7 @@ import type { LabResult } from '../../results/format/schema.ts';
 import { BACKEND_NAMES } from '../../results/text/series-style.ts';
 import { pauseNsOf } from '../../results/values/pause-time.ts';
 import { cpusOf } from '../../results/values/usable-cpus.ts';
+import { isObject } from '../subject-predicates.ts';
 import { SLEEPS } from './counts.ts';
 import type { Findings } from './findings.ts';
 import type { Entry } from './overview.ts';
@@ -22,7 +23,8 @@ export function sharesOneCpu({ record }: Findings, entries: readonly Entry[]): b
 
 export function napNote(found: Findings, entries: readonly Entry[]): string | undefined {
   if (!entries.some((entry) => naps(found, entry))) return undefined;
-  return `A spinning thread sleeps briefly after ${spinText(found.record, entries)}.`;
+  const raw = entries.filter(({ row }) => !isObject(found.subject(row)));
+  return `After spinning for ${spinText(found.record, raw)}, a thread sleeps briefly so that others can run.`;
 }
 
 /** The built-in algorithms bound their spinning (src/atomics/backoff.ts), which matters on a shared CPU and in long waits. */
@@ -36,7 +38,7 @@ function naps(found: Findings, { row }: Entry): boolean {
   return row.cell.threads > cpusOf(row.cell, record) || sleeps >= MIN_NOTED_NAPS;
 }
 
-/** The benchmark loops nap too, so the text covers every backend of the table. */
+/** The benchmark loops nap too, so the text covers every backend of the table's algorithms. */
 function spinText(record: LabResult, entries: readonly Entry[]): string {
   const backends = new Set(entries.map(({ row }) => row.cell.backend));
   const spins: string[] = [];

@@ -1,7 +1,10 @@
 /** The usual answers to a section's question. Each changes one thing at a time, within one backend. */
 
 import type { AnySubject, Backend, Params } from '../../contract.ts';
+import { counted } from '../../io/counted.ts';
+import type { Cell } from '../../results/format/schema.ts';
 import { statedClause } from '../../results/text/figure-text.ts';
+import { oversubscriptionText } from '../../results/text/oversubscription.ts';
 import { sweepValue } from '../../results/text/row-label.ts';
 import { backendName } from '../../results/text/series-style.ts';
 import { speedupClause } from '../../results/text/speedup-clause.ts';
@@ -14,12 +17,29 @@ import { contestIn } from './advise.ts';
 import type { Candidates, Comparison, TakeawaySpec } from './claims.ts';
 import type { Findings } from './findings.ts';
 
+/** Begins a sentence. A function gets the first of its cases. */
+type Lead = string | ((cell: Cell, found: Findings) => string);
+
+/** The lead `With 16 threads`, or `With 8 threads on 2 CPUs`. */
+export function withThreads(cell: Cell, found: Findings): string {
+  return `With ${threadsOnCpus(cell, found)}`;
+}
+
+/** Returns `16 threads`, or `8 threads on 2 CPUs` if they share CPUs. */
+export function threadsOnCpus(cell: Cell, { record }: Findings): string {
+  return oversubscriptionText(cell, record) ?? counted(cell.threads, 'thread');
+}
+
+function leadText(lead: Lead, cell: Cell, found: Findings): string {
+  return typeof lead === 'string' ? lead : lead(cell, found);
+}
+
 export interface FastestSpec<S extends AnySubject = AnySubject> extends Candidates<S> {
   readonly section: string;
   /** Absent: JavaScript if it was measured. */
   readonly backend?: Backend;
-  /** Begins the sentence: `With 2 threads`. */
-  readonly lead?: string;
+  /** Absent: the backend. */
+  readonly lead?: Lead;
 }
 
 /** "Which is fastest?": the winner and its factor over a fixed baseline. The rows must differ in their subject only. */
@@ -55,14 +75,19 @@ export function nameIn(found: Findings, section: string, stated: Params = {}): (
 function fastestSentence(contest: Contest, found: Findings, { section, lead, params }: FastestSpec): string {
   const { baseline, challenger, gain } = contest;
   const name = nameIn(found, section, lead === undefined ? {} : params);
-  return `${lead ?? `In ${backendName(baseline.cell)}`}, ${speedupClause(found.record, gain, name(challenger), name(baseline))}`;
+  const start = leadText(lead ?? `In ${backendName(baseline.cell)}`, baseline.cell, found);
+  return `${start}, ${speedupClause(found.record, gain, name(challenger), name(baseline))}`;
 }
 
-/** One case against another. @param lead - what they have in common: `With one thread per CPU`. */
-export function compared<S extends AnySubject>(lead: string, comparison: Comparison<S>): TakeawaySpec<S> {
+/** One case against another. @param lead - what they have in common: `Without contention`. */
+export function compared<S extends AnySubject>(lead: Lead, comparison: Comparison<S>): TakeawaySpec<S> {
   return {
     figures: [comparison],
-    sentence: ([ratio], { record, floor }) =>
-      `${lead}, ${statedClause(ratio, cellsOf(record), floor, marginOf(record, ratio))}`,
+    sentence([ratio], found) {
+      const { record, floor } = found;
+      const cells = cellsOf(record);
+      const start = leadText(lead, cells.get(ratio.cells[0]) as Cell, found);
+      return `${start}, ${statedClause(ratio, cells, floor, marginOf(record, ratio))}`;
+    },
   };
 }

@@ -1,9 +1,12 @@
 /** Tells a comparison from the others that the screen has for the same algorithms. */
 
+import { oversubscriptionText } from '../../results/text/oversubscription.ts';
 import { BACKEND_NAMES } from '../../results/text/series-style.ts';
+import type { Findings } from './findings.ts';
 import type { Entry } from './overview.ts';
 import type { Grid } from './overview-grid.ts';
 import type { Placed } from './overview-select.ts';
+import { columnName } from './overview-tables.ts';
 
 /**
  * Returns ` (tight loop, in WebAssembly)`, or an empty string if the thread count is enough to find the two values.
@@ -11,6 +14,7 @@ import type { Placed } from './overview-select.ts';
  * @param isBackendStated - the sentence names the backend already.
  */
 export function workloadSuffix(
+  found: Findings,
   grids: readonly Grid[],
   pair: readonly Placed[],
   isBackendStated: boolean = false,
@@ -20,7 +24,10 @@ export function workloadSuffix(
   const isCurve = spec.byThreads || spec.sweeps !== undefined;
   const isBackendColumn = columns[column].backend !== undefined;
   const sharesColumn = pair.every((placed) => placed.table === table && placed.column === column);
-  const columnName = sharesColumn && !isCurve && !(isBackendColumn && isBackendStated) && columns[column].name;
+  const namesColumn = sharesColumn && !isCurve && !(isBackendColumn && isBackendStated);
+  const head = namesColumn && columnName(found, columns[column], row.cell);
+  // The sentence gives the threads and their CPUs already.
+  const isThreadCount = head === oversubscriptionText(row.cell, found.record);
   const comparesAlgorithms = pair.some((placed) => placed.row.cell.subject !== row.cell.subject);
   const alike = grids.filter((grid, at) => at !== table && pair.every((placed) => similarIn(grid, placed).length > 0));
   const hasOtherBackend = (grid: Grid): boolean =>
@@ -30,11 +37,11 @@ export function workloadSuffix(
   const hasVariants = ({ row: { cell } }: Placed): boolean =>
     rows.filter(({ entries }) => entries.some((entry) => entry?.row.cell.subject === cell.subject)).length > 1;
 
-  const needsTitle = !columnName && !alike.every(hasOtherBackend);
+  const needsTitle = !head && !alike.every(hasOtherBackend);
   const needsBackend = !isBackendStated && !isBackendColumn && alike.some(hasOtherBackend);
   const parts = [
     needsTitle && asPhrase((row.cell.simulated && spec.simulatedName) || spec.name),
-    columnName,
+    !isThreadCount && head,
     comparesAlgorithms && pair.find(hasVariants)?.name,
     needsBackend && `in ${BACKEND_NAMES[row.cell.backend]}`,
   ].filter(Boolean);

@@ -58,7 +58,14 @@ export function planAgain(declared: LabSpec, registry: Registry, record: LabResu
   const stored = record.request.workload;
   const workload = stored && { ...stored, values: new Map(Object.entries(stored.values)) };
   const lab = workload ? withWorkload(declared, withOwn(declared, registry), workload, choice) : declared;
-  return planRun(lab, registry, topology, choice);
+  return planRun(withMeasuredSections(lab, record), registry, topology, choice);
+}
+
+/** A section that the run has measured may have moved to a longer preset since. */
+function withMeasuredSections(lab: LabSpec, { sections }: LabResult): LabSpec {
+  const measured = new Set(sections.map(({ id }) => id));
+  const inAnyPreset = { effort: 'quick', simulatedEffort: 'quick' } as const;
+  return { ...lab, sections: lab.sections.map((own) => (measured.has(own.id) ? { ...own, ...inAnyPreset } : own)) };
 }
 
 export function topologyOf({ machine: { topology, cpu, allowed }, request }: LabResult): Topology {

@@ -1,9 +1,8 @@
 /** The workloads in which every acquisition of a lock is timed, for the lock lab and for a user's own lock. */
 
-import { statedValue } from '../../results/text/figure-text.ts';
 import { subjectName } from '../../results/text/subject-name.ts';
 import { cellsOf } from '../../results/text/words.ts';
-import { CPU_COLUMN, OVERTAKEN_COLUMN, THREE_COSTS, WAIT_COLUMN } from '../conclude/longest-wait.ts';
+import { CPU_COLUMN, OVERTAKEN_COLUMN, THREE_COSTS, WAIT_COLUMN, waitText } from '../conclude/longest-wait.ts';
 import type { TableSpec } from '../conclude/overview.ts';
 import type { SecondLoop, SectionSpec } from '../spec.ts';
 
@@ -50,7 +49,7 @@ export const WAITS_LOOP: SecondLoop = {
       figures: [{ rows: { take: 'worst' }, quantity: WAIT_COLUMN.quantity }],
       sentence([wait], { record }) {
         const lock = subjectName(cellsOf(record).get(wait.cells[0])?.subject ?? '');
-        return `A thread waited longest with ${lock}: ${wait.isLowerBound ? 'at least ' : ''}${statedValue(wait)} in the median trial`;
+        return `A thread waited longest with ${lock}: ${waitText(wait)} in the median trial`;
       },
     },
   ],

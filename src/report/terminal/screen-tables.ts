@@ -1,4 +1,4 @@
-/** The tables of a lab's default screen. They have a title that says what was measured, and at most two lines of notes. */
+/** The tables of a lab's default screen. Below each stand the meanings of its marks, and at most two lines of notes. */
 
 import { wrapWidth } from '../../io/text-width.ts';
 import { barScale, captionWithNotes, withColumns, withScreenWords } from '../../results/values/overview-table.ts';
@@ -22,8 +22,9 @@ export function screenTables(tables: readonly ShownTable[]): ScreenTable[] {
     const table = { ...whole, rows: whole.rows.filter(({ isInReportOnly }) => !isInReportOnly) };
     // Files before `lab-result` 1.14 have only the report's texts.
     if (table.onScreen === undefined) return { table, notes: [captionWithNotes(table)] };
-    const candidates = [...table.onScreen.notes, ...layoutNotes(table)];
-    const notes = fittingNotes(candidates.filter((note) => !stated.has(note)));
+    const isNew = (note: string): boolean => !stated.has(note);
+    const key = [...(table.onScreen.marks ?? []), ...layoutNotes(table)];
+    const notes = [...key.filter(isNew), ...fittingNotes(table.onScreen.notes.filter(isNew))];
     for (const note of notes) stated.add(note);
     return { table: withScreenWords(table), notes };
   });

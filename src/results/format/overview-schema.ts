@@ -66,7 +66,14 @@ const table = z.looseObject({
   /** What the marks mean, and where a curve ends, in whole sentences. */
   notes: z.array(z.string()),
   /** The title that readers see, with the unit, and the terminal's notes in order of importance. Since 1.14. */
-  onScreen: z.looseObject({ title: z.string(), notes: z.array(z.string()) }).optional(),
+  onScreen: z
+    .looseObject({
+      title: z.string(),
+      /** What the marks beside its values mean. The terminal prints all of them. Before 2.0, they lead the `notes`. */
+      marks: z.array(z.string()).optional(),
+      notes: z.array(z.string()),
+    })
+    .optional(),
   bars: z.enum(['linear', 'log', 'none']),
   /** The column that the bars show. */
   barColumn: index,

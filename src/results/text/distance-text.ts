@@ -4,8 +4,9 @@ import { counted, listed } from '../../io/counted.ts';
 import { shortDuration, shortTimes } from '../../io/quantity.ts';
 import { isSameDistance } from '../../stats/distances.ts';
 import { sum } from '../../stats/sum.ts';
-import type { LabResult } from '../format/schema.ts';
+import type { DistanceEffect, LabResult } from '../format/schema.ts';
 import { isSeries } from '../format/series-trial.ts';
+import { MAX_TIE_RATIO } from '../values/contest.ts';
 import {
   controlCpus,
   distinctRoundTrips,
@@ -15,6 +16,10 @@ import {
 } from '../values/distances.ts';
 import { cpusOf } from '../values/usable-cpus.ts';
 import { screenFindings } from './finding-text.ts';
+import { isLargeRatio } from './large-ratio.ts';
+
+/** Few trials cannot tell closer ratios apart. */
+const MIN_CHANGE = 1.1;
 
 /** A guest's topology does not say where the host runs its CPUs. */
 export function isVirtual({ machine, distance }: LabResult): boolean {
@@ -77,11 +82,30 @@ export function distanceNotice(record: LabResult): string | null {
 
 /** Says what the first finding's ratio was at the other distance. Returns `null` if the run cannot tell. */
 export function otherDistanceRatio({ distance, overview }: LabResult): string | null {
-  const { roundTripNs: otherNs, headlineRatio } = overview.otherDistance ?? {};
+  const { roundTripNs: otherNs, headlineRatio, effects } = overview.otherDistance ?? {};
   const first = screenFindings(overview).at(0);
-  if (!distance || !otherNs || !headlineRatio || !first) return null;
-  const direction = directionText([otherNs], distance.roundTripNs);
-  return `While the CPUs were ${direction}, the ratio was about ${ratioText(headlineRatio, first.figure.estimate)}.`;
+  if (!distance || !otherNs || !headlineRatio || !first || isLargeRatio(first.figure)) return null;
+  const lead = `While the CPUs were ${directionText([otherNs], distance.roundTripNs)}, the ratio was about`;
+  const { estimate } = first.figure;
+  if (factorOf(headlineRatio / estimate) >= MIN_CHANGE)
+    return `${lead} ${shortTimes(headlineRatio)} instead of ${shortTimes(estimate)}.`;
+
+  // A reader takes "the same" for the whole table.
+  const values = effects?.values ?? [];
+  const changeOf = ({ slowdown = Infinity }: DistanceEffect): number => factorOf(slowdown);
+  const [largest] = values.filter(({ isClear }) => isClear).sort((a, b) => changeOf(b) - changeOf(a));
+  if (largest !== undefined) return `${lead} the same, but ${changeText(largest, otherNs > distance.roundTripNs)}.`;
+  return values.length > 0 && values.every((own) => changeOf(own) <= MAX_TIE_RATIO) ? `${lead} the same.` : null;
+}
+
+function changeText({ name, workload, slowdown = 1 }: DistanceEffect, isFar: boolean): string {
+  const factor = shortTimes(factorOf(slowdown));
+  const change = slowdown > 1 === isFar ? `took ${factor} as long` : `was ${factor} as fast`;
+  return workload === undefined ? `${name} ${change}` : `${name} ${change} in “${workload}”`;
+}
+
+function factorOf(ratio: number): number {
+  return Math.max(ratio, 1 / ratio);
 }
 
 function directionText(otherNs: readonly number[], reportedNs: number): string {
@@ -113,12 +137,4 @@ export function suiteDistanceNotice(labs: readonly LabResult[]): string | null {
 
 function timesText(timesNs: readonly number[]): string {
   return listed(timesNs.map((ns) => shortDuration(ns)));
-}
-
-/** Few trials cannot tell closer ratios apart. */
-const MIN_CHANGE = 1.1;
-
-function ratioText(other: number, reported: number): string {
-  const isAlike = Math.max(other / reported, reported / other) < MIN_CHANGE;
-  return isAlike ? 'the same' : `${shortTimes(other)} instead of ${shortTimes(reported)}`;
 }

@@ -16,6 +16,7 @@ import { judge } from '../../stats/verdict.ts';
 import { modelMargin } from '../caveats/model-error.ts';
 import { ASSUMED_FLOOR } from '../caveats/noise-floor.ts';
 import type { Cell, Figure } from '../format/schema.ts';
+import { isLargeRatio, twoTimesClause } from './large-ratio.ts';
 import { paramText } from './param-text.ts';
 import { bracketed, labelOf } from './row-label.ts';
 import { backendName } from './series-style.ts';
@@ -90,11 +91,21 @@ export function statedClause(figure: Figure, cells: Cells, floor: number = ASSUM
   const verdict = judge({ estimate, low: low ?? 0, high: high ?? Number.POSITIVE_INFINITY }, floor);
   if (verdict === 'same') return figureClause(figure, cells, 'about');
   if (verdict === 'inconclusive') return inconclusiveClause(figure, cells);
+  if (isLargeRatio(figure) && figure.quantity in VERBS) return timesClause(figure, cells);
   const ordered = estimate < 1 ? { ...figure, cells: ids.toReversed(), estimate: 1 / estimate } : figure;
   if (statedValue(ordered) === shortTimes(1)) return figureClause(ordered, cells, 'about');
   const cell = cells.get(ids[0]);
   const isWithinError = cell?.simulated && Math.max(low ?? 0, 1 / (high ?? Infinity)) <= (margin ?? modelMargin(cell));
   return `${figureClause(ordered, cells, statedValue(ordered))}${isWithinError ? ', which is within the model’s error' : ''}`;
+}
+
+function timesClause(figure: Figure, cells: Cells): string {
+  const pair = figure.cells.map((id) => cells.get(id)) as [Cell, Cell];
+  const names = namesOf(...pair);
+  const settings = names[0] === names[1] ? differing(...pair) : [];
+  const cases = pair.map((cell, at) => ({ cell, name: asNoun(names[at], cell), setting: settings[at] }));
+  const backend = inBackend(figure, cells).trim();
+  return backend === '' ? twoTimesClause(cases) : `${twoTimesClause(cases)} (${backend})`;
 }
 
 function inconclusiveClause(figure: Figure, cells: Cells): string {

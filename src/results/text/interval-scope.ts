@@ -5,6 +5,7 @@ import type { Cell, Finding, LabResult } from '../format/schema.ts';
 import { isSeries } from '../format/series-trial.ts';
 import { directionOf } from '../values/contest.ts';
 import { findingText, restsOnTable, withAside } from './finding-text.ts';
+import { isLargeRatio } from './large-ratio.ts';
 import { undecidedOf } from './undecided.ts';
 import { cellsOf } from './words.ts';
 
@@ -35,6 +36,7 @@ function ratioInterval(finding: Finding, record: LabResult, label: string = CI):
   if (!restsOnTable(finding) || isSimulated(record)) return '';
   const { figure } = finding;
   const { low, high, unit } = figure;
+  if (isLargeRatio(figure)) return '';
   if (unit !== 'x' || low === null || high === null || twoDigits(low) === twoDigits(high)) return '';
   // The words for a large but undecided ratio include its interval.
   if (directionOf(record, figure) === 'unclear' && undecidedOf(figure, cellsOf(record))) return '';

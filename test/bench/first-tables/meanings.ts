@@ -248,11 +248,11 @@ const inJs: Check = ({ backend }) => expect(backend).toBe('js');
 export const MEANINGS: Record<string, Record<string, readonly Check[]>> = {
   barriers: {
     'tight loop': [onAllCpus, repeats(WAIT)],
-    'short phases': [onAllCpus, repeats(WAIT, 2000)],
-    'long phases': [onAllCpus, repeats(WAIT, 100_000)],
-    'uneven phases': [onAllCpus, unevenPhases],
+    '2 µs phases': [onAllCpus, repeats(WAIT, 2000)],
+    '100 µs phases': [onAllCpus, repeats(WAIT, 100_000)],
+    '0 to 200 µs phases': [onAllCpus, unevenPhases],
     'tight loop on shared CPUs': [sharesCpus, repeats(WAIT)],
-    'long phases on shared CPUs': [sharesCpus, repeats(WAIT, 100_000)],
+    '100 µs phases on shared CPUs': [sharesCpus, repeats(WAIT, 100_000)],
     'Atomics.wait': [runs({ name: 'parking' }), sets({ spins: 0 })],
     'spin-then-wait': [runs({ name: 'parking' }), ({ params }) => expect(params.spins).toBeGreaterThan(0)],
   },
@@ -266,7 +266,7 @@ export const MEANINGS: Record<string, Record<string, readonly Check[]>> = {
   counters: {
     'one thread': [onOwnCpus(1), repeats('add')],
     'tight loop': [onAllCpus, repeats('add')],
-    'short think time': [onAllCpus, repeats('add', 100)],
+    '100 ns of think time': [onAllCpus, repeats('add', 100)],
     'mostly think time': [onAllCpus, repeats('add', 1000 * (CPUS - 1))],
     '99 % reads': [onAllCpus, reads99Percent('read', 'add')],
   },
@@ -312,9 +312,9 @@ export const MEANINGS: Record<string, Record<string, readonly Check[]>> = {
     'one thread': [onOwnCpus(1), repeats('lock', 'unlock')],
     'tight loop': [onAllCpus, repeats('lock', 'unlock')],
     // protected-data.isolated.test.ts counts the lines that this loop updates.
-    'much protected data': [onAllCpus, sets({ dataLines: 16, outsideNs: 200 })],
+    '16 cache lines protected': [onAllCpus, sets({ dataLines: 16, outsideNs: 200 })],
     'mostly think time': [onAllCpus, repeats('lock', 200, 'unlock', 1000 * (CPUS - 1))],
-    'long critical section': [onAllCpus, repeats('lock', 20_000, 'unlock')],
+    'held for 20 µs': [onAllCpus, repeats('lock', 20_000, 'unlock')],
     oversubscription: [sharesCpus, repeats('lock', 'unlock')],
   },
   numa: {

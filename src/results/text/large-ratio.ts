@@ -1,0 +1,32 @@
+/** A ratio above 100 varies much more between runs than its two times do, and tells a reader less. */
+import { shortDuration, singular } from '../../io/quantity.ts';
+import type { Cell, Figure } from '../format/schema.ts';
+import { caseValue } from '../values/case-value.ts';
+import { nsPerOp } from '../values/value.ts';
+import { operationsText } from './caption.ts';
+
+const MAX_STATED_RATIO = 100;
+
+/** Returns whether a sentence states the values of the figure's two cases in place of their ratio. */
+export function isLargeRatio({ unit, cells, label, estimate }: Figure): boolean {
+  const comparesCases = unit === 'x' && cells.length === 2 && label === undefined;
+  return comparesCases && Math.max(estimate, 1 / estimate) > MAX_STATED_RATIO;
+}
+
+/** Returns `ticket takes 630 µs per acquisition, but tas only 170 ns`. */
+export function twoTimesClause(cases: readonly NamedCase[]): string {
+  const [slower, faster] = cases
+    .map((own) => ({ ...own, ns: nsPerOp(own.cell, caseValue(own.cell).estimate) }))
+    .sort((a, b) => b.ns - a.ns);
+  const first = [slower.name, 'takes', shortDuration(slower.ns), 'per', singular(operationsText([slower.cell]))];
+  const second = [faster.name !== slower.name && faster.name, 'only', shortDuration(faster.ns)];
+  const words = (all: readonly (string | false | undefined)[]): string => all.filter(Boolean).join(' ');
+  return `${words([...first, slower.setting])}, but ${words([...second, faster.setting])}`;
+}
+
+export interface NamedCase {
+  readonly cell: Cell;
+  readonly name: string;
+  /** Tells it from a case of the same name: `with 8 threads`. */
+  readonly setting?: string | undefined;
+}
