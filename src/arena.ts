@@ -20,11 +20,11 @@ import type {
   SubjectSpec,
   Words,
 } from './contract.ts';
-import { allocateWords, allocationError } from './memory/blocks.ts';
-import { rangeError } from './memory/errors.ts';
-import { WASM_PAGE_BYTES } from './memory/memories.ts';
-import type { Memory } from './memory/shared-memory.ts';
-import { requireWhole } from './memory/whole-number.ts';
+import { allocateWords, allocationError } from './library/memory/blocks.ts';
+import { rangeError } from './library/memory/errors.ts';
+import { WASM_PAGE_BYTES } from './library/memory/memories.ts';
+import type { Memory } from './library/memory/shared-memory.ts';
+import { requireWhole } from './library/memory/whole-number.ts';
 
 /** Two cache lines. Regions start and end on this boundary, so that neighbours share no line. */
 const LINE_BYTES = 128;

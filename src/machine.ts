@@ -1,8 +1,10 @@
 /** `crosscore/machine`: puts a program's threads and memory where the labs advise. See docs/reference/placement.md. */
 
-import { readQuota } from './cgroups/quota.ts';
-import type { Pinning } from './handles/threads/pinning.ts';
 import { moduleUrl } from './io/paths.mjs';
+import { readQuota } from './library/cgroups/quota.ts';
+import { typeError } from './library/memory/errors.ts';
+import { quoted } from './library/memory/quoted.ts';
+import type { Pinning } from './library/threads/pinning.ts';
 import { threadAffinity } from './machine/affinity.ts';
 import { bindTo } from './machine/memory/bind-memory.ts';
 import { hasUsableMemory, INTERLEAVE, type MemoryTarget } from './machine/memory/memory-policy.ts';
@@ -14,8 +16,6 @@ import { liveRead } from './machine/read.ts';
 import { type PinnedThread, pinThread as pinOwnThread } from './machine/threads/pin-thread.ts';
 import { readTopology } from './machine/topology.ts';
 import type { Topology } from './machine/types.ts';
-import { typeError } from './memory/errors.ts';
-import { quoted } from './memory/quoted.ts';
 
 export type { Cpu, NumaNode } from './machine/types.ts';
 export type { PinnedThread, Pinning, Topology };

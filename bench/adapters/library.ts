@@ -13,7 +13,7 @@ import {
   rwlock,
   type Semaphore,
   semaphore,
-} from '../../src/handles/index.ts';
+} from '../../src/library/index.ts';
 
 const release = (guard: Guard): void => guard.release();
 

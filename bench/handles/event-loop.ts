@@ -1,7 +1,7 @@
 /** How long an event loop waits for its turn while its thread takes items from a worker. */
 import { once } from 'node:events';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import { open, type Ring, ring } from '../../src/handles/index.ts';
+import { open, type Ring, ring } from '../../src/library/index.ts';
 import { openThreadClock } from '../../src/machine/threads/thread-cpu-time.ts';
 
 /** Meanwhile V8 compiles the program in threads of its own, for which a small machine has no CPU left. */

@@ -39,7 +39,7 @@ export class Installation implements Disposable {
   /** @param folder - a built package, or a project that has installed one. */
   constructor(folder: string, node: string) {
     const candidates = [join(folder, 'node_modules/crosscore'), folder];
-    const root = candidates.find((path) => existsSync(join(path, 'dist/src/handles/index.js')));
+    const root = candidates.find((path) => existsSync(join(path, 'dist/src')));
     if (root === undefined)
       throw new UsageError(`${folder} has no built crosscore package. Install one there, or run npm run build there.`);
     this.version = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).version;

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker, workerData } from 'node:worker_threads';
-import { open, type Ring, ring, select } from '../../src/handles/index.ts';
+import { open, type Ring, ring, select } from '../../src/library/index.ts';
 
 export const QUEUES = 128;
 const [WARM_UP_ITEMS, ITEMS] = [300, 500];

@@ -1,7 +1,7 @@
 /** The CPU time of a pipeline whose two workers only forward and count the items of a slow source. */
 import { once } from 'node:events';
 import { isMainThread, MessageChannel, type MessagePort, parentPort, Worker, workerData } from 'node:worker_threads';
-import { open, type Ring, ring } from '../../src/handles/index.ts';
+import { open, type Ring, ring } from '../../src/library/index.ts';
 import type { Random } from '../../src/stats/random.ts';
 import { interleave } from '../interleave.ts';
 

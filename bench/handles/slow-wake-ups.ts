@@ -1,7 +1,7 @@
 /** Two unpinned threads that wait for each other, with a delay added to every wake-up from `Atomics.wait`. */
 import { once } from 'node:events';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import { barrier, condition, mutex, open, ring } from '../../src/handles/index.ts';
+import { barrier, condition, mutex, open, ring } from '../../src/library/index.ts';
 import type { Random } from '../../src/stats/random.ts';
 import { interleave } from '../interleave.ts';
 

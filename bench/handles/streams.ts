@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import { RingBuffer } from 'ringbuf.js';
 import { relax, STAY_AWAY } from '../../src/atomics/backoff.ts';
-import { open, type Ring, ring } from '../../src/handles/index.ts';
+import { open, type Ring, ring } from '../../src/library/index.ts';
 import { pinThisThread } from '../../src/machine/affinity.ts';
 import { popMany, pushMany, tryPop, tryPush } from '../../src/ringbuf/spsc-cached.ts';
 

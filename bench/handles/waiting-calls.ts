@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import { pause } from '../../src/atomics/pause.ts';
-import { open, type Ring, ring } from '../../src/handles/index.ts';
+import { open, type Ring, ring } from '../../src/library/index.ts';
 
 const ITEMS = 2 ** 21;
 /** Long enough to keep the two ends out of lockstep. */

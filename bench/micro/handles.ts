@@ -1,6 +1,6 @@
 /** The handles of a ring and a mutex, and the same algorithms' functions in JavaScript, in one thread. */
 import type { i32, Words } from '../../src/contract.ts';
-import { mutex, ring } from '../../src/handles/index.ts';
+import { mutex, ring } from '../../src/library/index.ts';
 import { lock, unlock } from '../../src/locks/futex.ts';
 import { popMany, pushMany, tryPop, tryPush } from '../../src/ringbuf/spsc-cached.ts';
 import { WRONG } from './own-words.ts';

@@ -1,6 +1,6 @@
 /** `channel()` as a subject. Where it is polled like a ring, each integer is a message. */
 import type { i32, RingSpec, Words } from '../../src/contract.ts';
-import { type Channel, channel } from '../../src/handles/index.ts';
+import { type Channel, channel } from '../../src/library/index.ts';
 import algorithm from '../../src/ringbuf/spsc-bytes.ts';
 import { Attached } from '../ring/_attached.ts';
 import { objectFields } from './_object.ts';
@@ -60,7 +60,7 @@ export function size(words: Words): i32 {
 export default {
   ...objectFields<[], Channel>({
     create: channel,
-    source: 'src/handles/channels/channel.ts',
+    source: 'src/library/channels/channel.ts',
     args: () => [],
     variable: 'messages',
     attach: (messages, words) => channels.add(words, messages),

@@ -1,7 +1,7 @@
 /** `counter()` as a subject: `add(amount)` and `value`. */
 import type { CounterSpec, i32, Words } from '../../src/contract.ts';
-import { DEFAULT_ALGORITHMS } from '../../src/handles/defaults.ts';
-import { type Counter, counter } from '../../src/handles/index.ts';
+import { DEFAULT_ALGORITHMS } from '../../src/library/defaults.ts';
+import { type Counter, counter } from '../../src/library/index.ts';
 import { Attached } from '../ring/_attached.ts';
 import { objectFields, optionsOf, threadLimit } from './_object.ts';
 
@@ -33,7 +33,7 @@ export function counterObject(
     ...facts,
     ...objectFields({
       create: counter,
-      source: 'src/handles/synchronizers/counter.ts',
+      source: 'src/library/synchronizers/counter.ts',
       args: (params) => optionsOf({ threads: threadsOption(params), algorithm }),
       variable: 'total',
       algorithm,

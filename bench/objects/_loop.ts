@@ -1,8 +1,8 @@
 /** What the subjects of bench/call/loops.ts share. */
 import { LINE_WORDS } from '../../src/atomics/layout.ts';
 import type { CallSpec } from '../../src/contract.ts';
-import { perThread } from '../../src/handles/threads/host.ts';
 import { moduleUrl } from '../../src/io/paths.mjs';
+import { perThread } from '../../src/library/threads/host.ts';
 
 export const STEPS = moduleUrl(new URL('./_steps.ts', import.meta.url));
 

@@ -6,8 +6,8 @@
 import { inspect } from 'node:util';
 import { LINE_WORDS } from '../../src/atomics/layout.ts';
 import type { Params, SubjectSpec, Words } from '../../src/contract.ts';
-import { open } from '../../src/handles/index.ts';
-import { closeBlocks } from '../../src/memory/blocks.ts';
+import { open } from '../../src/library/index.ts';
+import { closeBlocks } from '../../src/library/memory/blocks.ts';
 
 /** Threads that `mutex()` and `counter()` admit on any machine. */
 const DEFAULT_THREADS = 64;

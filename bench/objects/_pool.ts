@@ -1,6 +1,6 @@
 /** The pool that runs the loops of `pool()`, and finds the fastest core for all parallel loops. */
 import type { i32, Words } from '../../src/contract.ts';
-import { type Pool, pool } from '../../src/handles/index.ts';
+import { type Pool, pool } from '../../src/library/index.ts';
 import { kept, STEPS } from './_loop.ts';
 
 export function keptPool(): Pool {

@@ -1,7 +1,7 @@
 /** `ring()` as a subject: each function is one call of the method that a program calls. */
 import type { i32, RingSpec, Words } from '../../src/contract.ts';
-import { DEFAULT_ALGORITHMS } from '../../src/handles/defaults.ts';
-import { type Ring, type RingOptions, ring } from '../../src/handles/index.ts';
+import { DEFAULT_ALGORITHMS } from '../../src/library/defaults.ts';
+import { type Ring, type RingOptions, ring } from '../../src/library/index.ts';
 import { Attached } from '../ring/_attached.ts';
 import { slotsFor } from '../ring/_slots.ts';
 import { objectFields, optionsOf } from './_object.ts';
@@ -76,7 +76,7 @@ export function ringObject(spec: RingSpec): RingSpec {
     ...facts,
     ...objectFields<[RingOptions?], Ring>({
       create: ring,
-      source: 'src/handles/rings/ring.ts',
+      source: 'src/library/rings/ring.ts',
       args: ({ capacitySlots, messageBytes = 4, producers, consumers }) =>
         optionsOf({
           capacity: unlessDefault(slotsFor(capacitySlots, messageBytes)),

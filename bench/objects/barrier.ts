@@ -1,6 +1,6 @@
 /** `barrier()` as a subject: `wait()`. */
 import type { BarrierSpec, i32, Words } from '../../src/contract.ts';
-import { type Barrier, barrier } from '../../src/handles/index.ts';
+import { type Barrier, barrier } from '../../src/library/index.ts';
 import { Attached } from '../ring/_attached.ts';
 import { objectFields } from './_object.ts';
 
@@ -15,7 +15,7 @@ export function arriveAndWait(words: Words, self: i32): void {
 export default {
   ...objectFields({
     create: barrier,
-    source: 'src/handles/synchronizers/barrier.ts',
+    source: 'src/library/synchronizers/barrier.ts',
     args: ({ threads }): [number] => [threads],
     variable: 'step',
     attach: (step, words) => barriers.add(words, step),

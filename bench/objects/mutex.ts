@@ -1,6 +1,6 @@
 /** `mutex()` as a subject: `lock()` and `unlock()`. */
 import type { i32, LockSpec, Words } from '../../src/contract.ts';
-import { type Mutex, mutex } from '../../src/handles/index.ts';
+import { type Mutex, mutex } from '../../src/library/index.ts';
 import futex from '../../src/locks/futex.ts';
 import { Attached } from '../ring/_attached.ts';
 import { objectFields, optionsOf, threadLimit } from './_object.ts';
@@ -26,7 +26,7 @@ export function unlock(words: Words, self: i32): boolean {
 export default {
   ...objectFields({
     create: mutex,
-    source: 'src/handles/synchronizers/mutex.ts',
+    source: 'src/library/synchronizers/mutex.ts',
     args: (params) => optionsOf({ threads: threadLimit(params) }),
     variable: 'lock',
     count: ({ locks = 1 }) => locks,

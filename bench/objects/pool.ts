@@ -1,7 +1,7 @@
 /** `pool()` as a subject: a call for each thread, with an equal share of the loop. */
 import type { CallSpec, i32, Words } from '../../src/contract.ts';
 import { firstOfShare } from '../../src/dispatch/_shares.ts';
-import type { Pool } from '../../src/handles/index.ts';
+import type { Pool } from '../../src/library/index.ts';
 import { LOOP_FIELDS, STEPS } from './_loop.ts';
 import { calibrate, keptPool } from './_pool.ts';
 
@@ -20,7 +20,7 @@ export async function request(words: Words, self: i32, length: i32): Promise<i32
 
 export default {
   ...LOOP_FIELDS,
-  peer: { ...LOOP_FIELDS.peer, source: 'src/handles/pool/pool.ts' },
+  peer: { ...LOOP_FIELDS.peer, source: 'src/library/pool/pool.ts' },
   name: 'pool()',
   title: 'The library’s pool(): a call for each thread',
   callee: 'other-thread',

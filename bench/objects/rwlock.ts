@@ -1,6 +1,6 @@
 /** `rwlock()` as a subject: `readGuard()` and `writeGuard()`, the calls behind `using`. */
 import type { i32, RwLockSpec, Words } from '../../src/contract.ts';
-import { type Guard, type RwLock, rwlock } from '../../src/handles/index.ts';
+import { type Guard, type RwLock, rwlock } from '../../src/library/index.ts';
 import { Attached } from '../ring/_attached.ts';
 import { objectFields } from './_object.ts';
 
@@ -26,7 +26,7 @@ export { release as readUnlock, release as writeUnlock };
 export default {
   ...objectFields({
     create: rwlock,
-    source: 'src/handles/synchronizers/rwlock.ts',
+    source: 'src/library/synchronizers/rwlock.ts',
     args: (): [] => [],
     variable: 'lock',
     attach: (handle, words) => locks.add(words, handle),

@@ -1,6 +1,6 @@
 /** `team()` as a subject. The loop is a sum, so that its result proves it complete. */
 import type { CallSpec, i32, Words } from '../../src/contract.ts';
-import { type Team, team } from '../../src/handles/index.ts';
+import { type Team, team } from '../../src/library/index.ts';
 import { kept, LOOP_FIELDS, STEPS } from './_loop.ts';
 import { calibrate } from './_pool.ts';
 
@@ -19,7 +19,7 @@ export async function request(words: Words, self: i32, length: i32): Promise<i32
 
 export default {
   ...LOOP_FIELDS,
-  peer: { ...LOOP_FIELDS.peer, source: 'src/handles/team/team.ts' },
+  peer: { ...LOOP_FIELDS.peer, source: 'src/library/team/team.ts' },
   name: 'team()',
   title: 'The library’s team(): fork and join, with work stealing',
   callee: 'other-thread',

@@ -1,4 +1,4 @@
-import { barrier, open } from '../../src/handles/index.ts';
+import { barrier, open } from '../../src/library/index.ts';
 import { twoThreads } from './_two-threads.ts';
 
 await twoThreads(

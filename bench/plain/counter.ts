@@ -1,4 +1,4 @@
-import { type Counter, counter, open } from '../../src/handles/index.ts';
+import { type Counter, counter, open } from '../../src/library/index.ts';
 import { type Thread, twoThreads } from './_two-threads.ts';
 
 function add({ shared, count }: Thread<Counter>): never {

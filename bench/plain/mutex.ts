@@ -1,5 +1,5 @@
 /** 200 ns inside the lock, and 1 µs outside. */
-import { type Mutex, mutex, open } from '../../src/handles/index.ts';
+import { type Mutex, mutex, open } from '../../src/library/index.ts';
 import { type Thread, twoThreads } from './_two-threads.ts';
 
 const state = Int32Array.of(1);

@@ -1,4 +1,4 @@
-import { open, ring } from '../../src/handles/index.ts';
+import { open, ring } from '../../src/library/index.ts';
 import { twoThreads } from './_two-threads.ts';
 
 await twoThreads(

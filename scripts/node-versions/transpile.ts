@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { transformSync } from 'esbuild';
 import { PROJECT } from '../../src/io/paths.mjs';
 
-const PARTS = ['src', 'bench', 'test/handles', 'test/atomics', 'package.json'];
+const PARTS = ['src', 'bench', 'test/library', 'test/atomics', 'package.json'];
 /** Declarations, and AssemblyScript. */
 const NOT_FOR_NODE = ['**/*.d.ts', '**/*.wasm.ts'];
 const IS_MAIN = '(import.meta.filename === process.argv[1])';
@@ -13,11 +13,11 @@ const IS_MAIN = '(import.meta.filename === process.argv[1])';
 const VITEST_CONFIG = `process.execPath = process.env.NODE_UNDER_TEST;
 const common = { pool: 'forks', maxWorkers: '100%', testTimeout: 200_000 };
 // vi.mock needs Vite's module runner. All other files are loaded by Node.js itself.
-const mocking = { ...common, name: 'mocking', include: ['test/handles/polling.isolated.test.js'] };
+const mocking = { ...common, name: 'mocking', include: ['test/library/polling.isolated.test.js'] };
 const native = {
   ...common,
   name: 'native',
-  include: ['test/handles/{,guarantees/}*.test.js', 'test/atomics/copy.test.js'],
+  include: ['test/library/{,guarantees/}*.test.js', 'test/atomics/copy.test.js'],
   // The last two read the sources with the laboratory's tools, which need a newer Node.js.
   exclude: [...mocking.include, '**/*.{slow,deep}.*', '**/algorithm.isolated.*', '**/errors.*'],
   experimental: { viteModuleRunner: false, nodeLoader: false },

@@ -1,6 +1,7 @@
 /** The generated blocks of docs/reference/api.md. */
-import * as api from '../../src/handles/index.ts';
+
 import { markdownTable } from '../../src/io/markdown-table.ts';
+import * as api from '../../src/library/index.ts';
 import type { Declaration, Documented } from './declarations.ts';
 
 /** What all objects have in common. The page describes each once. */

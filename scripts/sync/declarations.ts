@@ -20,15 +20,15 @@ export interface Declaration extends Documented {
   readonly members: readonly Documented[];
 }
 
-/** The exported functions, classes and interfaces of src/handles, by name. */
+/** The exported functions, classes and interfaces of src/library, by name. */
 export async function readDeclarations(): Promise<Map<string, Declaration>> {
   const out = await mkdtemp(join(tmpdir(), 'crosscore-'));
   try {
     const tsc = join(PROJECT, 'node_modules/typescript/bin/tsc');
     const flags = '--ignoreConfig --noCheck --declaration --emitDeclarationOnly --target esnext --rootDir src';
-    const args = [tsc, 'src/handles/index.ts', ...flags.split(' '), '--outDir', out];
+    const args = [tsc, 'src/library/index.ts', ...flags.split(' '), '--outDir', out];
     await promisify(execFile)(process.execPath, args, { cwd: PROJECT });
-    const folder = join(out, 'handles');
+    const folder = join(out, 'library');
     const files = (await readdir(folder, { recursive: true })).filter((name) => name.endsWith('.d.ts'));
     const texts = await Promise.all(files.map((name) => readFile(join(folder, name), 'utf8')));
     return new Map(texts.flatMap(parseDeclarations));

@@ -74,7 +74,7 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
     ...(await lessonFiles(gallery)).map(([path, text]) => whole(`labs/lessons/${path}`, text)),
     ...(await handoutFiles(registry)).map(([path, text]) => whole(path, text)),
     whole('package.json', withLabScripts(manifest, [...labs.keys(), FUNCTION_LAB.name].sort())),
-    whole('src/handles/compiled.ts', await renderCompiled(subjects)),
+    whole('src/library/compiled.ts', await renderCompiled(subjects)),
   ]);
 }
 

@@ -1,5 +1,5 @@
 /** Finds out which methods of an adapter's object return promises or other thenables, by calling each once where it need not wait. */
-import { isThenable } from '../handles/thenable.ts';
+import { isThenable } from '../library/thenable.ts';
 import { type Adapter, guardOf, type MethodName, type Methods, type Shape } from './adapter.ts';
 
 export async function asyncMethods(adapter: Adapter, { kind, methods }: Shape): Promise<MethodName[]> {

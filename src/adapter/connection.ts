@@ -1,6 +1,6 @@
 /** What a measured thread gets in order to open an adapter's object. */
 
-import { STDERR, writeOutputDirectly } from '../handles/threads/output.ts';
+import { STDERR, writeOutputDirectly } from '../library/threads/output.ts';
 import {
   type Adapter,
   type AdapterKind,

@@ -2,7 +2,7 @@
  * The module may change globals, leave timers behind or never return. */
 
 import { parentPort, workerData } from 'node:worker_threads';
-import { STDERR, writeOutputDirectly } from '../handles/threads/output.ts';
+import { STDERR, writeOutputDirectly } from '../library/threads/output.ts';
 import { sharedRanges } from '../machine/memory/shared-ranges.ts';
 import { adapterIn } from './adapter.ts';
 import { asyncMethods } from './async-methods.ts';

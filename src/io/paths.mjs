@@ -83,7 +83,7 @@ const ORIGINS = [
  */
 export function ownSource(specifier, importer) {
   const sources = join(PROJECT, 'src') + sep;
-  if (specifier === 'crosscore') return join(sources, 'handles/index.ts');
+  if (specifier === 'crosscore') return join(sources, 'library/index.ts');
   if (specifier.startsWith('crosscore/')) {
     const path = join(sources, `${specifier.slice('crosscore/'.length)}.ts`);
     return existsSync(path) ? path : null;

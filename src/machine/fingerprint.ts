@@ -1,5 +1,5 @@
 import * as os from 'node:os';
-import { readQuota } from '../cgroups/quota.ts';
+import { readQuota } from '../library/cgroups/quota.ts';
 import { placeOf } from './distance.ts';
 import { readContainer } from './environment/container.ts';
 import { describeCpu } from './environment/cpu-info.ts';

@@ -4,7 +4,7 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { isatty } from 'node:tty';
-import { readQuota } from '../cgroups/quota.ts';
+import { readQuota } from '../library/cgroups/quota.ts';
 import { liveRead } from '../machine/read.ts';
 import { readAllowed } from '../machine/topology/allowed.ts';
 import type { Machine } from './analyse/account.ts';

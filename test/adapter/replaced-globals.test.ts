@@ -21,7 +21,7 @@ const REPLACE_ALL = `import { appendFileSync } from 'node:fs';
       isLogging = true;
       const frame = new Error().stack.split('\\n')[2] ?? '';
       const isHarness = [root + '/src/', root + '/bench/'].some((folder) => frame.includes(folder));
-      if (isHarness && !frame.includes('/src/handles/') && !seen[frame]) appendFileSync(log, name + frame + '\\n');
+      if (isHarness && !frame.includes('/src/library/') && !seen[frame]) appendFileSync(log, name + frame + '\\n');
       seen[frame] = true;
       isLogging = false;
       return value;

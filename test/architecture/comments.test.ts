@@ -11,7 +11,7 @@ const FOLDERS = [
   'src/delegation',
   'src/dispatch',
   'src/lab/harness',
-  'src/handles',
+  'src/library',
   'src/net/workers',
   'bench',
   'test/check/published',

@@ -18,8 +18,8 @@ function bench(...args: string[]) {
 function packageWith(channel: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'crosscore-older-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const manifest = { version: '0.0.1', type: 'module', exports: './dist/src/handles/index.js' };
-  mkdirSync(join(folder, 'dist/src/handles'), { recursive: true });
+  const manifest = { version: '0.0.1', type: 'module', exports: './dist/src/library/index.js' };
+  mkdirSync(join(folder, 'dist/src/library'), { recursive: true });
   writeFileSync(join(folder, 'package.json'), JSON.stringify(manifest));
   writeFileSync(
     join(folder, manifest.exports),

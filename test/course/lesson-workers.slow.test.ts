@@ -4,8 +4,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { findRecords, highest } from '../../labs/lessons/programs/peaks.ts';
 import { share, workLocally } from '../../labs/lessons/programs/shared-memory.ts';
 import { LESSONS } from '../../src/course/lessons.ts';
-import { team } from '../../src/handles/index.ts';
 import { importUrl } from '../../src/io/paths.mjs';
+import { team } from '../../src/library/index.ts';
 import { topology } from '../../src/machine.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 

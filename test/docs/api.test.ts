@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import * as api from '../../src/handles/index.ts';
-import { Endpoints } from '../../src/handles/queues/endpoints.ts';
-import { Shared } from '../../src/handles/shared.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
+import * as api from '../../src/library/index.ts';
+import { Endpoints } from '../../src/library/queues/endpoints.ts';
+import { Shared } from '../../src/library/shared.ts';
 
 const PAGE = readFileSync(join(PROJECT, 'docs/reference/api.md'), 'utf8');
 const RECIPES = readFileSync(join(PROJECT, 'docs/recipes.md'), 'utf8');

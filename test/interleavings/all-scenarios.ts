@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import type { HandleScenario } from './scenarios/_table.ts';
 
 /** The module that they test. */
-export const HANDLES = `${import.meta.dirname}/../../src/handles/index.ts`;
+export const HANDLES = `${import.meta.dirname}/../../src/library/index.ts`;
 
 const files = readdirSync(`${import.meta.dirname}/scenarios`).filter((file) => !file.startsWith('_'));
 const modules = await Promise.all(files.map((file) => import(`./scenarios/${file}`)));

@@ -26,7 +26,7 @@ async function findKiller(deletion: Deletion): Promise<string | undefined> {
   return undefined;
 }
 
-test('every pattern matches something in src/handles', () => {
+test('every pattern matches something in src/library', () => {
   expect(new Set(deletions.map(({ kind }) => kind))).toEqual(new Set(KINDS));
 });
 

@@ -1,4 +1,4 @@
-/** Finds the wake-ups and closed checks of src/handles by pattern, and deletes one at a time in the bundle. */
+/** Finds the wake-ups and closed checks of src/library by pattern, and deletes one at a time in the bundle. */
 import type { AnyNode } from 'acorn';
 import { type Bundle, bundle } from '../../src/check/js/bundle.ts';
 import type { Instrumenter } from '../../src/check/js/rewrite.ts';
@@ -35,7 +35,10 @@ export interface Deletion {
 }
 
 /** @param files - those in which to look. The pool and the team have entries and scenarios of their own. */
-export async function findDeletions(entry = HANDLES, files = /^src\/handles\/(?!pool|team)/): Promise<Deletion[]> {
+export async function findDeletions(
+  entry = HANDLES,
+  files = /^src\/library\/(?!pool|team|memory|cgroups)/,
+): Promise<Deletion[]> {
   const sites: Omit<Deletion, 'bundle'>[] = [];
   const policies = new Set<AnyNode>();
   const instrument: Instrumenter = (node, _, { textOf, placeOf }) => {

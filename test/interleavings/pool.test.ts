@@ -6,7 +6,7 @@ import { type Bundle, bundle } from '../../src/check/js/bundle.ts';
 import { check } from '../../src/check/js/check.ts';
 import { running } from '../../src/check/js/running.ts';
 import type { Body, Scenario, Self } from '../../src/check/js/scenario.ts';
-import type { LinkEnd } from '../../src/handles/pool/pool-link.ts';
+import type { LinkEnd } from '../../src/library/pool/pool-link.ts';
 import { budgetOf, QUICK_RUNS } from './budget.ts';
 import { findDeletions } from './deletions.ts';
 import type * as Parts from './pool-parts.ts';
@@ -141,7 +141,7 @@ const failureOf = async (code: Bundle, scenario: Scenario<Library, Links>) =>
   (await check(code, scenario, budgetOf(Number(process.env.INTERLEAVINGS_RUNS ?? QUICK_RUNS)))).failure;
 
 const parts = await bundle(ENTRY, { reusesFunctions: true });
-const deletions = await findDeletions(ENTRY, /^src\/handles\/pool/);
+const deletions = await findDeletions(ENTRY, /^src\/library\/pool/);
 
 // The number of runs ends these tests, however slow the machine is.
 test.for(Object.entries(SCENARIOS))('%s', { timeout: 0 }, async ([, scenario]) => {

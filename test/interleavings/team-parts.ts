@@ -1,3 +1,3 @@
-export * from '../../src/handles/team/bound-bodies.ts';
-export * from '../../src/handles/team/fork-join.ts';
-export * from '../../src/handles/team/loop.ts';
+export * from '../../src/library/team/bound-bodies.ts';
+export * from '../../src/library/team/fork-join.ts';
+export * from '../../src/library/team/loop.ts';

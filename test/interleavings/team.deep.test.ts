@@ -6,7 +6,7 @@ import { type Bundle, bundle } from '../../src/check/js/bundle.ts';
 import { check } from '../../src/check/js/check.ts';
 import { running } from '../../src/check/js/running.ts';
 import type { Body, Scenario } from '../../src/check/js/scenario.ts';
-import type { DataCopy } from '../../src/handles/team/data-copy.ts';
+import type { DataCopy } from '../../src/library/team/data-copy.ts';
 import { budgetOf } from './budget.ts';
 import { findDeletions } from './deletions.ts';
 import * as parts from './team-parts.ts';
@@ -129,7 +129,7 @@ test.each(Object.entries(SCENARIOS))('%s', async (_, scenario) => {
   expect(await failureOf(code, scenario)).toBeUndefined();
 });
 
-test.each(await findDeletions(ENTRY, /^src\/handles\/team/))('a scenario fails without $name', async (deletion) => {
+test.each(await findDeletions(ENTRY, /^src\/library\/team/))('a scenario fails without $name', async (deletion) => {
   let failure: string | undefined;
   for (const scenario of Object.values(SCENARIOS)) failure ??= await failureOf(deletion.bundle(), scenario);
   expect(failure).toContain('Deadlock');

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readQuota } from '../../src/cgroups/quota.ts';
+import { readQuota } from '../../src/library/cgroups/quota.ts';
 import { measureTimer } from '../../src/machine/environment/timer.ts';
 import { describeEnvironment, readGovernor, takeSnapshot } from '../../src/machine/environment.ts';
 import { liveRead, readFrom } from '../../src/machine/read.ts';

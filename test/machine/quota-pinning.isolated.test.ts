@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest';
-import { readQuota } from '../../src/cgroups/quota.ts';
+import { readQuota } from '../../src/library/cgroups/quota.ts';
 import { chooseCpus } from '../../src/machine.ts';
 
-vi.mock('../../src/cgroups/quota.ts', () => ({ readQuota: vi.fn() }));
+vi.mock('../../src/library/cgroups/quota.ts', () => ({ readQuota: vi.fn() }));
 
 test.for([0.5, 1.5, 10_000, null])('under a quota of %s CPUs, only the option limits the CPUs', (quota, { skip }) => {
   vi.mocked(readQuota).mockReturnValue(quota);

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readQuota } from '../../src/cgroups/quota.ts';
+import { readQuota } from '../../src/library/cgroups/quota.ts';
 import { readFrom } from '../../src/machine/read.ts';
 import { readTopology } from '../../src/machine/topology.ts';
 import { syntheticFiles, syntheticRead, syntheticTopology } from './synthetic-machine.ts';

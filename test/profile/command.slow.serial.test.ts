@@ -8,7 +8,7 @@ import { profile, startProfile } from './run.ts';
 
 const THREADS =
   "import { isMainThread, parentPort, postMessageToThread, threadId, Worker, workerData } from 'node:worker_threads';\n";
-const LIBRARY = `import { barrier, mutex, open, rwlock } from '${importUrl(join(PROJECT, 'src/handles/index.ts'))}';\n`;
+const LIBRARY = `import { barrier, mutex, open, rwlock } from '${importUrl(join(PROJECT, 'src/library/index.ts'))}';\n`;
 const READY = "(await import('node:fs')).writeFileSync('ready', String(process.pid));\n";
 const isLinux = process.platform === 'linux';
 

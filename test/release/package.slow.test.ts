@@ -74,7 +74,7 @@ describe('the bundled library', () => {
         sharesMemory: createRing(algorithm, 8).buffer === queue.words.buffer,
         names: Object.values(crosscore).map(({ name }) => name),
       }));`);
-    const names = Object.keys(await import('../../src/handles/index.ts'));
+    const names = Object.keys(await import('../../src/library/index.ts'));
     expect(found).toEqual({ isCompiled: true, sharesMemory: true, names });
   });
 

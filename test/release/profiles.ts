@@ -47,7 +47,7 @@ export function profileJson(checkout: string, name: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'crosscore-'));
   try {
     const program = join(folder, `${name}.mjs`);
-    writeFileSync(program, source.replace('LIBRARY', pathToFileURL(join(checkout, 'src/handles/index.ts')).href));
+    writeFileSync(program, source.replace('LIBRARY', pathToFileURL(join(checkout, 'src/library/index.ts')).href));
     return npmRun(checkout, ['profile', '--json', '--out', folder, program], { exitCode });
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -1,5 +1,5 @@
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
-import { open, ring } from '../../../src/handles/index.ts';
+import { open, ring } from '../../../src/library/index.ts';
 import { type Blocks, write } from './contents.ts';
 
 export default async function stream(

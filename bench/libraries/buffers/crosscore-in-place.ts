@@ -1,5 +1,5 @@
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
-import { open, ring } from '../../../src/handles/index.ts';
+import { open, ring } from '../../../src/library/index.ts';
 import { BUFFER_BYTES, IN_FLIGHT, write } from './contents.ts';
 
 export default async function stream(count: number, take: (bytes: Uint8Array) => void): Promise<void> {

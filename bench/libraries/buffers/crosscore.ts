@@ -1,5 +1,5 @@
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
-import { channel, open } from '../../../src/handles/index.ts';
+import { channel, open } from '../../../src/library/index.ts';
 import { BUFFER_BYTES, write } from './contents.ts';
 
 export default async function stream(count: number, take: (bytes: Uint8Array) => void): Promise<void> {

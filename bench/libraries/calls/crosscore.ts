@@ -1,4 +1,4 @@
-import { pool } from '../../../src/handles/index.ts';
+import { pool } from '../../../src/library/index.ts';
 import { callAll, DOUBLE } from './in-flight.ts';
 
 export default async function ask(count: number, take: (result: number) => void): Promise<void> {

@@ -1,5 +1,5 @@
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
-import { open, ring } from '../../../src/handles/index.ts';
+import { open, ring } from '../../../src/library/index.ts';
 import { type Batch, type Batches, newBatch, numbered } from './batches.ts';
 
 export default async function stream(input: Batches, take: (batch: Batch) => void): Promise<void> {

@@ -1,4 +1,4 @@
-import { pool } from '../../../src/handles/index.ts';
+import { pool } from '../../../src/library/index.ts';
 import { callAll } from '../calls/in-flight.ts';
 import type { Messages } from '../messages/payloads.ts';
 import { ARGUMENTS } from '../messages/sized.ts';

@@ -1,4 +1,4 @@
-import { pool } from '../../../src/handles/index.ts';
+import { pool } from '../../../src/library/index.ts';
 import type { Lists } from './lists.ts';
 
 export default async function map({ module, list, count }: Lists, take: (results: number[]) => void): Promise<void> {

@@ -2,7 +2,7 @@
 import { availableParallelism } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Piscina } from 'piscina';
-import { pool, team } from '../../../src/handles/index.ts';
+import { pool, team } from '../../../src/library/index.ts';
 import { tuned } from '../piscina-options.ts';
 import { WrongResult } from '../trial.ts';
 import * as kernels from './kernels.ts';

@@ -1,5 +1,5 @@
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
-import { channel, open } from '../../../src/handles/index.ts';
+import { channel, open } from '../../../src/library/index.ts';
 import { type Messages, makerOf } from './payloads.ts';
 
 export default async function stream(input: Messages, take: (message: unknown) => void): Promise<void> {

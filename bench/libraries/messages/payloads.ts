@@ -1,5 +1,5 @@
 /** The messages of a stream, by their index, and how a batch of them is written as one string. */
-import type { RecordOf } from '../../../src/handles/queues/fields.ts';
+import type { RecordOf } from '../../../src/library/queues/fields.ts';
 import { MESSAGES } from './sized.ts';
 
 export const BATCH = 64;

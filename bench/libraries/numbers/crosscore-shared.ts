@@ -1,4 +1,4 @@
-import { pool } from '../../../src/handles/index.ts';
+import { pool } from '../../../src/library/index.ts';
 import { type Numbers, sharedCopyOf } from './wave.ts';
 
 export default async function map({ numbers, count }: Numbers, take: (results: Float64Array) => void): Promise<void> {

@@ -1,4 +1,4 @@
-import { pool } from '../../../src/handles/index.ts';
+import { pool } from '../../../src/library/index.ts';
 
 export default async function ask(count: number, take: (answer: number) => void): Promise<void> {
   const double = new URL('double.ts', import.meta.url);

@@ -1,5 +1,5 @@
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
-import { open, ring } from '../../../src/handles/index.ts';
+import { open, ring } from '../../../src/library/index.ts';
 
 export default async function ask(count: number, take: (answer: number) => void): Promise<void> {
   const [questions, answers] = [ring(), ring()];

@@ -1,5 +1,5 @@
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
-import { open, ring } from '../../../src/handles/index.ts';
+import { open, ring } from '../../../src/library/index.ts';
 import type { Take } from '../trial.ts';
 import { batchesOf, CAPACITY } from './batches.ts';
 

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
-import { open, ring } from '../../../src/handles/index.ts';
+import { open, ring } from '../../../src/library/index.ts';
 import { BURST, type Bursts, createReceiver, ITEMS } from './bursts.ts';
 
 export default async function send({ payload, count }: Bursts, take: (correct: number) => void): Promise<void> {

@@ -1,4 +1,4 @@
-import { pool } from '../../../src/handles/index.ts';
+import { pool } from '../../../src/library/index.ts';
 import { LENGTH, THREADS } from './length.ts';
 import { applyLoad, type Load } from './load.ts';
 

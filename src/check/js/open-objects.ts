@@ -23,7 +23,7 @@ export class ObjectOpener {
     return replaceObjects(shared, (handle) => {
       const { id, chosen } = handle;
       const isCompiled = chosen === undefined || chosen.kernel !== undefined;
-      if (!isCompiled && !libraryExport<unknown[]>('handles/compiled.ts', 'ALGORITHMS').includes(chosen))
+      if (!isCompiled && !libraryExport<unknown[]>('library/compiled.ts', 'ALGORITHMS').includes(chosen))
         this.#withOwnAlgorithm.add(id);
       return handle;
     });
@@ -33,7 +33,7 @@ export class ObjectOpener {
     return replaceObjects(shared, (data) =>
       this.#withOwnAlgorithm.has(data.id)
         ? data
-        : libraryExport<(data: object) => object>('handles/index.ts', 'open')(data),
+        : libraryExport<(data: object) => object>('library/index.ts', 'open')(data),
     );
   }
 }

@@ -16,7 +16,7 @@ export type Instrumenter = (node: AnyNode, parent: AnyNode, source: Source) => W
 
 export interface Source {
   textOf(node: AnyNode): string;
-  /** `src/handles/rings/ring.ts:12`. */
+  /** `src/library/rings/ring.ts:12`. */
   placeOf(node: AnyNode): string;
 }
 

@@ -1,8 +1,8 @@
 /** `npm run topology`: shows the machine's CPUs and what they share. Imports little, to start fast. */
 
 import { existsSync } from 'node:fs';
-import { readQuota } from '../../cgroups/quota.ts';
 import { shellWord } from '../../io/shell-word.ts';
+import { readQuota } from '../../library/cgroups/quota.ts';
 import { readModel } from '../../machine/environment/cpu-info.ts';
 import { readCaches } from '../../machine/topology/cache-sizes.ts';
 import { readTopology } from '../../machine/topology.ts';

@@ -2,10 +2,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { AnySubject } from '../../contract.ts';
-import { DEFAULT_ALGORITHMS } from '../../handles/defaults.ts';
 import { counted } from '../../io/counted.ts';
 import { PROJECT } from '../../io/paths.mjs';
 import { KINDS } from '../../kernel/kinds.ts';
+import { DEFAULT_ALGORITHMS } from '../../library/defaults.ts';
 import type { Cell } from '../../results/format/schema.ts';
 import { isAdapter, isObject } from '../subject-predicates.ts';
 

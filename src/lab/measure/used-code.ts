@@ -6,10 +6,10 @@ import { ownSource } from '../../io/paths.mjs';
 import { type Binding, type ModuleCode, NAMESPACE, parseModule, readStatement } from './module-code.ts';
 
 /** It imports the class of every object, but runs only that of an object which other code has created. */
-const OPENER = '/src/handles/open.ts';
+const OPENER = '/src/library/open.ts';
 
 /** The library's table of all algorithms, and the function that looks one up by kind and name. */
-const ALGORITHMS = { file: '/src/handles/compiled.ts', table: 'ALGORITHMS', lookup: 'algorithmOf' };
+const ALGORITHMS = { file: '/src/library/compiled.ts', table: 'ALGORITHMS', lookup: 'algorithmOf' };
 
 /** The library starts a thread with `entryPoint('pool/pool-worker')`. */
 const THREAD_STARTER = 'entryPoint';

@@ -1,5 +1,5 @@
-import { readQuota } from '../../cgroups/quota.ts';
 import type { Backend } from '../../contract.ts';
+import { readQuota } from '../../library/cgroups/quota.ts';
 import { liveRead } from '../../machine/read.ts';
 import { maxCaseWorkers } from '../../machine/threads/worker-memory.ts';
 import type { Effort } from '../spec.ts';

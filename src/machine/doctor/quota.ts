@@ -1,5 +1,5 @@
-import { groupFolders, groupMounts, groupOf } from '../../cgroups/control-groups.ts';
-import { readQuota } from '../../cgroups/quota.ts';
+import { groupFolders, groupMounts, groupOf } from '../../library/cgroups/control-groups.ts';
+import { readQuota } from '../../library/cgroups/quota.ts';
 import { quotaWarning } from '../environment/warnings.ts';
 import { formatList } from '../parse-list.ts';
 import { fieldOf, type Read } from '../read.ts';

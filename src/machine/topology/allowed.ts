@@ -1,4 +1,4 @@
-import { type GroupMount, groupFolders, groupMounts, groupOf } from '../../cgroups/control-groups.ts';
+import { type GroupMount, groupFolders, groupMounts, groupOf } from '../../library/cgroups/control-groups.ts';
 import { parseList } from '../parse-list.ts';
 import { fieldOf, type Read } from '../read.ts';
 

@@ -1,4 +1,4 @@
-import { groupFolders, groupMounts, groupOf } from '../../cgroups/control-groups.ts';
+import { groupFolders, groupMounts, groupOf } from '../../library/cgroups/control-groups.ts';
 import { parseList } from '../parse-list.ts';
 import type { Read } from '../read.ts';
 

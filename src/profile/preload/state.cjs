@@ -8,7 +8,7 @@ const { stopSampler } = require('./sampler.cjs');
 const { saveSourceMaps } = require('./source-maps.cjs');
 const { terminateWorkers } = require('./workers.cjs');
 
-/** Where each copy of the library keeps the handles of a thread (handles/shared.ts). */
+/** Where each copy of the library keeps the handles of a thread (library/shared.ts). */
 const HANDLES_KEY = /^crosscore\.\d+\.handles$/;
 const HOLDERS = Symbol.for('crosscore.holders');
 const STDERR = 2;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { readQuota } from '../../../src/cgroups/quota.ts';
 import { topologyJson } from '../../../src/cli/machine/topology-json.ts';
 import { topologyText } from '../../../src/cli/machine/topology-text.ts';
 import { textWidth } from '../../../src/io/text-width.ts';
+import { readQuota } from '../../../src/library/cgroups/quota.ts';
 import { readModel } from '../../../src/machine/environment/cpu-info.ts';
 import { readFrom } from '../../../src/machine/read.ts';
 import { readCaches } from '../../../src/machine/topology/cache-sizes.ts';

@@ -3,7 +3,7 @@
  * mutual exclusion is a data race.
  */
 import assert from 'node:assert/strict';
-import type { AwaitOptions } from '../../../src/handles/index.ts';
+import type { AwaitOptions } from '../../../src/library/index.ts';
 import {
   type Action,
   type Context,

@@ -1,7 +1,7 @@
 /** Actions, rows and the delivery contract for rings and channels. Items are distinct positive numbers. */
 import assert from 'node:assert/strict';
 import type { Notes } from '../../../src/check/js/scenario.ts';
-import type { Channel, Ring } from '../../../src/handles/index.ts';
+import type { Channel, Ring } from '../../../src/library/index.ts';
 import {
   type Action,
   afterExit,

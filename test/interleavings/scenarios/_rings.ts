@@ -1,4 +1,4 @@
-import type { Ring } from '../../../src/handles/index.ts';
+import type { Ring } from '../../../src/library/index.ts';
 import {
   close,
   delivered,

@@ -2,7 +2,7 @@
 
 import type { Body, Notes, Scenario, Self } from '../../../src/check/js/scenario.ts';
 import { sharedWords } from '../../../src/check/js/shared-memory.ts';
-import type * as Handles from '../../../src/handles/index.ts';
+import type * as Handles from '../../../src/library/index.ts';
 
 export type Library = typeof Handles;
 

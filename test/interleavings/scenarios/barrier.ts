@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { simulatedAtomics } from '../../../src/check/js/atomics.ts';
-import type { Barrier } from '../../../src/handles/index.ts';
+import type { Barrier } from '../../../src/library/index.ts';
 import {
   type Action,
   afterExit,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Channel, ChannelOptions } from '../../../src/handles/index.ts';
+import type { Channel, ChannelOptions } from '../../../src/library/index.ts';
 import {
   close,
   delivered,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Counter } from '../../../src/handles/index.ts';
+import type { Counter } from '../../../src/library/index.ts';
 import { type Action, afterExit, leave, type Rows, type Scenarios, table, untilDone, untilNoted } from './_table.ts';
 
 const add =

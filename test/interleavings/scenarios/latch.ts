@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Latch } from '../../../src/handles/index.ts';
+import type { Latch } from '../../../src/library/index.ts';
 import {
   type Action,
   type Context,

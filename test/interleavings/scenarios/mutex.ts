@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Mutex } from '../../../src/handles/index.ts';
+import type { Mutex } from '../../../src/library/index.ts';
 import { EXCLUSIVE, exclusion, sectionsOf } from './_locks.ts';
 import {
   type Action,

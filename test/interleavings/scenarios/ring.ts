@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Notes } from '../../../src/check/js/scenario.ts';
-import type { Ring, RingOptions } from '../../../src/handles/index.ts';
+import type { Ring, RingOptions } from '../../../src/library/index.ts';
 import {
   close,
   delivered,

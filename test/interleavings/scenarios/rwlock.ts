@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { RwLock } from '../../../src/handles/index.ts';
+import type { RwLock } from '../../../src/library/index.ts';
 import { exclusion, type Mode, sectionsOf } from './_locks.ts';
 import {
   type Action,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { simulatedAtomics } from '../../../src/check/js/atomics.ts';
-import { READY } from '../../../src/handles/control.ts';
+import { READY } from '../../../src/library/control.ts';
 import {
   type Action,
   afterExit,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { simulatedAtomics } from '../../../src/check/js/atomics.ts';
-import type { Semaphore } from '../../../src/handles/index.ts';
+import type { Semaphore } from '../../../src/library/index.ts';
 import { EXCLUSIVE, exclusion, sectionsOf } from './_locks.ts';
 import {
   type Action,

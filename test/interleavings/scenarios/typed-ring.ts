@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Ring, TypedRing, TypedRingOptions } from '../../../src/handles/index.ts';
+import type { Ring, TypedRing, TypedRingOptions } from '../../../src/library/index.ts';
 import {
   close,
   delivered,

@@ -9,7 +9,7 @@ export function installPackages(folder: string): void {
   const own = join(folder, 'node_modules/crosscore');
   mkdirSync(own, { recursive: true });
   writeFileSync(join(own, 'package.json'), '{ "type": "module", "exports": "./index.js" }');
-  writeFileSync(join(own, 'index.js'), `export * from '${pathToFileURL(join(PROJECT, 'src/handles/index.ts'))}';`);
+  writeFileSync(join(own, 'index.js'), `export * from '${pathToFileURL(join(PROJECT, 'src/library/index.ts'))}';`);
   for (const name of ['piscina', 'tsx'])
     linkFolder(join(PROJECT, 'node_modules', name), join(folder, 'node_modules', name));
 }

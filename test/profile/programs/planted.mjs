@@ -1,7 +1,7 @@
 /** `planted.mjs NAME [cured]`: two threads with one known loss, the same work without it, or a control. */
 import { once } from 'node:events';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import { mutex, open, team } from '../../../src/handles/index.ts';
+import { mutex, open, team } from '../../../src/library/index.ts';
 
 /** A unit takes about a millisecond. */
 function compute(units) {

@@ -45,7 +45,7 @@ test.for(['mutex', 'rwlock', 'barrier', 'counter', 'ring', 'pool', 'team'])(
   'the source of %s() is its implementation',
   (name) => {
     const file = subjectFile(objects.subjects.find(({ spec }) => spec.name === `${name}()`)!);
-    expect(file).toMatch(/^src\/handles\//);
+    expect(file).toMatch(/^src\/library\//);
     expect(readFileSync(file, 'utf8')).toMatch(new RegExp(`export (async )?function ${name}\\b`));
   },
 );

@@ -1,11 +1,11 @@
 /**
- * As ring-waiting.ts, but on the events of the objects (src/handles/waiting/event.ts), with exclusive waiters: each push wakes one
+ * As ring-waiting.ts, but on the events of the objects (src/library/waiting/event.ts), with exclusive waiters: each push wakes one
  * consumer and each pop one producer, and a thread that has waited passes the signal on if others can proceed.
  */
 import { size, tryPop, tryPush } from '#subject';
 import { park } from '../../../atomics/wait.ts';
 import type { i32, Words } from '../../../contract.ts';
-import { EXCLUSIVE, prepare, wakeWaiters } from '../../../handles/waiting/event.ts';
+import { EXCLUSIVE, prepare, wakeWaiters } from '../../../library/waiting/event.ts';
 
 /** Two events of two words each, signalled after a push and after a pop; then the capacity. */
 const PUSHED: i32 = 0;

@@ -15,7 +15,7 @@ import {
   wrongCount,
 } from '../../../adapter/adapter.ts';
 import { pause } from '../../../atomics/pause.ts';
-import { isThenable } from '../../../handles/thenable.ts';
+import { isThenable } from '../../../library/thenable.ts';
 import type { Random } from '../../../stats/random.ts';
 import { MOST_THREADS } from '../protocol.ts';
 import {

@@ -23,7 +23,7 @@ const NODE_ONLY: ReadonlyMap<string, string | null> = new Map(
     'check/stress/stress.ts': null,
     'course/console-to.ts': 'console-to.ts',
     'course/machine-probes.ts': 'machine-probes.ts',
-    'handles/index.ts': null,
+    'library/index.ts': null,
     'kernel/loader/hooks.mjs': 'modules.ts',
     'lab/harness/cell.ts': null,
     'machine/koffi.ts': null,

@@ -1,6 +1,7 @@
 /** Runs what must start without the state of earlier calls on a thread of its own. */
-import { pool } from '../../../handles/pool/pool.ts';
+
 import { moduleUrl } from '../../../io/paths.mjs';
+import { pool } from '../../../library/pool/pool.ts';
 import type * as Tasks from './fresh-worker.ts';
 
 const WORKER = moduleUrl(new URL('fresh-worker.ts', import.meta.url));

@@ -24,8 +24,8 @@ export async function firstPass({ url, probe, items, variant }: FirstPass): Prom
 }
 
 /** What the printed code imports. A checkout's sources would add the time for stripping their types. */
-const BUILT = join(PROJECT, 'dist/src/handles/index.js');
-const LIBRARY = pathToFileURL(existsSync(BUILT) ? BUILT : join(PROJECT, 'src/handles/index.ts')).href;
+const BUILT = join(PROJECT, 'dist/src/library/index.js');
+const LIBRARY = pathToFileURL(existsSync(BUILT) ? BUILT : join(PROJECT, 'src/library/index.ts')).href;
 
 interface StartUp {
   readonly url: string;
@@ -37,7 +37,7 @@ interface StartUp {
 export async function startUp({ url, isAsync, variant: { method, threads } }: StartUp): Promise<number> {
   const startMs = nowMs();
   if (method === 'pool') {
-    const { pool }: typeof import('../../../handles/index.ts') = await import(LIBRARY);
+    const { pool }: typeof import('../../../library/index.ts') = await import(LIBRARY);
     const workers = pool({ threads });
     await workers.broadcast(url, IMPORTER);
     const ms = nowMs() - startMs;

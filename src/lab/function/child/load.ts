@@ -6,9 +6,9 @@ import { registerHooks } from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { inspect, types } from 'node:util';
-import { describe } from '../../../handles/pool/pool-errors.ts';
 import { importExports } from '../../../io/import-exports.ts';
 import { sourcePath } from '../../../io/paths.mjs';
+import { describe } from '../../../library/pool/pool-errors.ts';
 import { nowMs } from '../../harness/real-clock.ts';
 
 export type Call = (item: unknown, index: number) => unknown;

@@ -1,5 +1,5 @@
 /** The process in which the user's code runs. It answers one request of the lab at a time. */
-import { describe } from '../../../handles/pool/pool-errors.ts';
+import { describe } from '../../../library/pool/pool-errors.ts';
 import { requestFullSpeed } from '../../../machine/threads/full-speed.ts';
 import type { Reply, Request } from '../protocol.ts';
 import { LoadError } from './load.ts';

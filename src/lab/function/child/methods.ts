@@ -1,7 +1,7 @@
 /** The ways to map the items, each as a program would write it for speed. */
 import { types } from 'node:util';
-import { pool } from '../../../handles/pool/pool.ts';
 import { moduleUrl } from '../../../io/paths.mjs';
+import { pool } from '../../../library/pool/pool.ts';
 import { type Method, piscinaChunk, piscinaOptions, type Variant } from '../protocol.ts';
 import { IMPORTER, type List } from './load.ts';
 import { allAtOnce, emptyResults, loop } from './loops.ts';

@@ -1,6 +1,6 @@
 /** Two ways to measure one pass over the items. */
 import { performance } from 'node:perf_hooks';
-import { isThenable } from '../../../handles/thenable.ts';
+import { isThenable } from '../../../library/thenable.ts';
 import { nowMs, realTimers } from '../../harness/real-clock.ts';
 import type { List } from './load.ts';
 

@@ -1,10 +1,10 @@
 /** Calls the function in a loop before anything is measured: what it returns, how long it takes, and what it changes. */
 
 import { isDeepStrictEqual, types } from 'node:util';
-import { describe } from '../../../handles/pool/pool-errors.ts';
-import { isThenable } from '../../../handles/thenable.ts';
 import { ownEntries, ownValue } from '../../../io/own-data.ts';
 import { duration } from '../../../io/quantity.ts';
+import { describe } from '../../../library/pool/pool-errors.ts';
+import { isThenable } from '../../../library/thenable.ts';
 import { sharedRanges } from '../../../machine/memory/shared-ranges.ts';
 import { nowMs } from '../../harness/real-clock.ts';
 import type { Probe, ProbeOptions } from '../protocol.ts';

@@ -1,5 +1,5 @@
 /** Whether repeated passes over a sample stand for one pass over all items. They do not if calls are cached, or overlap. */
-import { describe } from '../../../handles/pool/pool-errors.ts';
+import { describe } from '../../../library/pool/pool-errors.ts';
 import { readEvidence } from '../../../machine/threads/evidence.ts';
 import { nowMs } from '../../harness/real-clock.ts';
 import type { Cache, Probe } from '../protocol.ts';

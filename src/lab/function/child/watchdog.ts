@@ -1,7 +1,7 @@
 /** Ends this process if the user's code hangs or the lab has gone, and tells the lab what was running. */
 import { writeSync } from 'node:fs';
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
-import { describe } from '../../../handles/pool/pool-errors.ts';
+import { describe } from '../../../library/pool/pool-errors.ts';
 import { LAST_WORDS_FD } from '../protocol.ts';
 
 const [STEP, ITEM, TIMEOUT_S, PARENT] = [0, 1, 2, 3];

@@ -1,0 +1,86 @@
+/** Turns what arrived from another thread into a handle of this one. */
+
+import { types } from 'node:util';
+import type { SubjectSpec } from '../contract.ts';
+import { Channel } from './channels/channel.ts';
+import { LAYOUT_VERSION } from './control.ts';
+import { codedError, typeError } from './memory/errors.ts';
+import { isPlain } from './options.ts';
+import { loading } from './pool/pool-messages.ts';
+import { Ring } from './rings/ring.ts';
+import { TypedRing } from './rings/typed-ring.ts';
+import { handleOf, recovered, type Shared, type SharedData } from './shared.ts';
+import { Barrier } from './synchronizers/barrier.ts';
+import { Condition } from './synchronizers/condition.ts';
+import { Counter } from './synchronizers/counter.ts';
+import { Latch } from './synchronizers/latch.ts';
+import { Mutex } from './synchronizers/mutex.ts';
+import { Once } from './synchronizers/once.ts';
+import { RwLock } from './synchronizers/rwlock.ts';
+import { Semaphore } from './synchronizers/semaphore.ts';
+
+type Handle = new (data: never, algorithm?: never) => Shared;
+
+/** By the function that makes them. */
+const HANDLES: Readonly<Record<string, Handle>> = {
+  ring: Ring,
+  channel: Channel,
+  mutex: Mutex,
+  rwlock: RwLock,
+  semaphore: Semaphore,
+  condition: Condition,
+  latch: Latch,
+  barrier: Barrier,
+  once: Once,
+  counter: Counter,
+};
+
+/**
+ * Return this thread's handle of an object that another thread has sent. Given a plain object, it opens every shared
+ * object among its fields. For an array, open each element.
+ *
+ * @param data - what arrived: `workerData`, a message, or a part of one.
+ * @param algorithm - needed only for an algorithm that is not in this package.
+ * @example const jobs: Ring = open(workerData);
+ * @example const { jobs, results, seed } = open(workerData);
+ */
+export function open<T extends object>(data: T, algorithm?: SubjectSpec): T {
+  const handle = openOne(data, algorithm);
+  if (handle) return handle as T;
+  const fields = isPlain(data) ? Object.entries(data) : [];
+  const opened = fields.flatMap(([name, value]) => {
+    const mine = openOne(value);
+    return mine ? [[name, mine]] : [];
+  });
+  if (opened.length > 0) return { ...data, ...Object.fromEntries(opened) };
+  if (loading.module)
+    throw codedError(
+      'ERR_CROSSCORE_INVALID_ARGUMENT',
+      'This thread of a pool has no shared object to open: pass one with pool({ workerData }), or keep the function for the pool and the code of other workers in separate files.',
+    );
+  throw typeError(
+    `Expected an object created by ${Object.keys(HANDLES).join(', ')}, or an object with such fields, found ${found(data)}.`,
+  );
+}
+
+function openOne(data: unknown, algorithm?: SubjectSpec): Shared | undefined {
+  const { id, kind, layout, words }: Partial<SharedData> = data ?? {};
+  if (id === undefined || typeof kind !== 'string' || !Object.hasOwn(HANDLES, kind)) return undefined;
+  if (!types.isSharedArrayBuffer(words?.buffer))
+    throw typeError(
+      `This ${kind} is a copy without its shared memory. Pass it as workerData or with postMessage, not as JSON.`,
+    );
+  if (layout !== LAYOUT_VERSION)
+    throw typeError(
+      `This ${kind} was made by a version of crosscore with another memory layout: use one version in all threads (npm ls crosscore).`,
+    );
+  const Handle: Handle = HANDLES[kind] === Ring && 'type' in (data as object) ? TypedRing : HANDLES[kind];
+  return handleOf(id) ?? recovered(new Handle(data as never, algorithm as never));
+}
+
+function found(data: unknown): string {
+  if (Array.isArray(data)) return 'an array';
+  if (!isPlain(data)) return data === null ? 'null' : typeof data;
+  const names = Object.keys(data);
+  return names.length === 0 ? 'an empty object' : `an object with ${names.join(', ')}`;
+}

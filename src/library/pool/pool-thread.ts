@@ -1,0 +1,455 @@
+/** One thread as its pool sees it: the pool's side of the protocol in pool-link.ts. */
+
+import { MessageChannel, type Worker } from 'node:worker_threads';
+import type { i32, Words } from '../../contract.ts';
+import { allocateWords } from '../memory/blocks.ts';
+import { codedError } from '../memory/errors.ts';
+import { POOL_WORKER } from '../threads/embedded-workers.ts';
+import { nowMs } from '../threads/host.ts';
+import { atProgramEnd } from '../threads/program-end.ts';
+import { entryPoint, startWorker } from '../threads/worker-entry.ts';
+import { type PinnedCall, Replay } from './pool-broadcast.ts';
+import { describe } from './pool-errors.ts';
+import { createLink, Link, MAX_UNANSWERED, MAX_UNANSWERED_BYTES, VOID } from './pool-link.ts';
+import {
+  CHUNK,
+  DEFINE,
+  DRAINS,
+  DROPS_STREAMS,
+  EXIT,
+  FAILED,
+  HAS_CRASHED,
+  HAS_ENDED,
+  IS_LAST,
+  IS_WRITING,
+  ITEM,
+  KIND_BITS,
+  type Seat,
+  STATUS_WORDS,
+  type Task,
+  unreadable,
+} from './pool-messages.ts';
+import type { Settings } from './pool-options.ts';
+import { discard, OpenStreams } from './pool-streams.ts';
+import { StateTimer } from './pool-timer.ts';
+import { type Parcel, Posted } from './pool-values.ts';
+
+/** A thread has one task to run and one to start next, so that it need not wait for the pool in between. */
+const MIN_WINDOW = 2;
+/** It has more if they are short calls, or short chunks of one series: as many as take this long. */
+const WINDOW_MS = 2;
+/** Few, as other maps wait behind them, and later items may take longer. */
+const MAX_CHUNK_WINDOW = 16;
+/** Behind so many, calls are sent in batches. */
+const MIN_BATCHED_LOAD = 16;
+/** Calls that have waited for this long behind one task go to other threads, even if these are not idle. */
+const MAX_BLOCKED_MS = 10;
+/** The callers of so many go on before the next, or the thread would fall asleep for lack of new calls. */
+const MAX_REPLIES_AT_ONCE = 64;
+/** An ending thread has at least this long for its writes, because a short `closeTimeoutMs` is meant for aborted tasks. */
+const MIN_WRITE_TIMEOUT_MS = 5000;
+
+export interface ThreadListener {
+  /** A reply was posted, which does not signal the event. */
+  readonly onArrival: () => void;
+  /** One of its timers has expired, or one of its streams has finished. */
+  readonly onChange: () => void;
+  /** It has crashed outside a task, so no call reports the error. */
+  readonly onCrash: (error: Error) => void;
+  /** `unstarted`: the tasks that other threads can run. */
+  readonly onExit: (thread: PoolThread, unstarted: Task[]) => void;
+}
+
+export class PoolThread {
+  /** The calls of broadcasts that it has to make before it takes other tasks. */
+  readonly pinned: PinnedCall[] = [];
+  /** The lowest number that no other working thread had at its start. It selects the CPU of a pinned thread. */
+  readonly index: number;
+  /** The number of its tasks that are neither answered nor withdrawn. */
+  load = 0;
+  /** Whether it takes no more tasks, and is to end once it is idle. */
+  isRetired = false;
+  /** Whether another thread may take its place. It is retired as well. */
+  isReplaced = false;
+  /** For `idleTimeoutMs`, `replaceAfterMs` and `closeTimeoutMs`. The scheduler starts and resets them. */
+  readonly idleTimer: StateTimer;
+  readonly abandonedTimer: StateTimer;
+  readonly graceTimer: StateTimer;
+  readonly #streams: OpenStreams;
+  readonly #writeTimeoutMs: number;
+  readonly #worker: Worker;
+  readonly #link: Link;
+  readonly #status = allocateWords(STATUS_WORDS);
+  /** By the id of a target. */
+  readonly #isDefined: boolean[] = [];
+  /** The tasks by ticket, from `#oldest` up to `#next`. Other messages and withdrawn tasks leave a gap. */
+  readonly #sent = new Array<Task | undefined>(MAX_UNANSWERED).fill(undefined);
+  /** The sizes of their encoded values, and the sum. */
+  readonly #sentBytes = new Int32Array(MAX_UNANSWERED);
+  #unansweredBytes = 0;
+  #oldest: i32 = 0;
+  #next: i32 = 0;
+  /** The load up to which it takes tasks. */
+  #window = MIN_WINDOW;
+  /** While tasks wait in it: when the first of them arrived or it last replied. */
+  #progressAtMs = 0;
+  /** Of the chunk that it was sent last. */
+  #series: number | undefined;
+  #hasReplied = false;
+  #isEnding = false;
+  /** Whether it is terminated, or will be if it takes too long to end. */
+  #hasDeadline = false;
+  #isTerminated = false;
+  #keepsAlive = true;
+  /** The task that is being sent. It stays set if a `vm` timeout or Ctrl-C interrupts that. */
+  #sending: Task | undefined;
+  #lastHeader: i32 = 0;
+
+  /** @param event - is signalled after each reply. */
+  constructor(settings: Settings, index: number, event: Words, listener: ThreadListener) {
+    this.index = index;
+    const { port1, port2 } = new MessageChannel();
+    const [mine, link] = createLink(event);
+    const { value, notes } = settings.workerData;
+    const seat: Seat = { workerData: value, notes, link, port: port2, status: this.#status, pin: settings.pin, index };
+    const entry = entryPoint('pool/pool-worker', POOL_WORKER);
+    this.#worker = startWorker(entry, { ...settings.workerOptions(), workerData: seat, transferList: [port2] });
+    this.idleTimer = new StateTimer(listener.onChange);
+    this.abandonedTimer = new StateTimer(listener.onChange);
+    this.graceTimer = new StateTimer(listener.onChange);
+    this.#streams = new OpenStreams(listener.onChange);
+    this.#writeTimeoutMs = Math.max(MIN_WRITE_TIMEOUT_MS, settings.closeTimeoutMs);
+    this.#link = new Link(mine, port1, listener.onArrival);
+    port1.unref(); // after the listeners, which ref it
+    let error: unknown;
+    this.#worker.on('error', (cause) => {
+      error = cause;
+    });
+    const forget = atProgramEnd(() => this.#endWithProgram());
+    this.#worker.on('exit', (code) => {
+      forget();
+      listener.onExit(this, this.#exited(code, error, listener.onCrash));
+    });
+  }
+
+  get isIdle(): boolean {
+    return this.load === 0 && this.pinned.length === 0;
+  }
+
+  /** Whether it has no task, but serves a stream that one has returned. */
+  get isOnlyStreaming(): boolean {
+    return !this.#streams.isEmpty && this.isIdle;
+  }
+
+  get isEnding(): boolean {
+    return this.#isEnding;
+  }
+
+  /** Whether it may be writing results to the shared memory of a map, also of one that has just been rejected. */
+  get isWriting(): boolean {
+    return Atomics.load(this.#status, IS_WRITING) !== 0; // [seq-cst] Dekker; pairs with the stores in ChunkRun
+  }
+
+  /** Whether it is abandoned because another part of its task's map or broadcast has failed. */
+  get runsFailedWork(): boolean {
+    return this.#newest?.hasFailed === true;
+  }
+
+  /** Whether it runs a task whose result nobody waits for. The task may never end. */
+  get isAbandoned(): boolean {
+    // Earlier tasks may only await `receive`, and `reclaim` leaves none behind an abandoned one.
+    return this.#newest?.isOver === true;
+  }
+
+  /** Whether it has been abandoned or ending for too long. A reply that the pool was too busy to read disproves that. */
+  get isStuck(): boolean {
+    if (!this.abandonedTimer.hasExpired || this.isReplaced) return false;
+    return this.#isEnding || (!this.isRetired && this.isAbandoned && !this.hasReply);
+  }
+
+  /** Whether it is new, and will take a task once it has repeated the pool's broadcasts. */
+  get isReplaying(): boolean {
+    return this.#taskOf(this.#next - 1) instanceof Replay;
+  }
+
+  /** Whether it takes another task, unless it is abandoned. */
+  get hasRoom(): boolean {
+    return this.load < this.#window && this.pinned.length === 0 && !this.isRetired && this.#canSend;
+  }
+
+  get owesReply(): boolean {
+    return this.#oldest !== this.#next;
+  }
+
+  get hasReply(): boolean {
+    return this.owesReply && this.#link.hasMessage;
+  }
+
+  /** Whether calls have waited behind its task for too long. Chunks may: their map has to wait for that task anyway. */
+  get isBlocking(): boolean {
+    return this.load > 1 && this.#newest?.kind !== CHUNK && nowMs() - this.#progressAtMs > MAX_BLOCKED_MS;
+  }
+
+  /** The last of the tasks that `load` counts. */
+  get #newest(): Task | undefined {
+    if (this.load === 0) return undefined;
+    let ticket = (this.#next - 1) | 0;
+    while (!this.#taskOf(ticket)) ticket = (ticket - 1) | 0;
+    return this.#taskOf(ticket);
+  }
+
+  /** A task may take two messages. */
+  get #canSend(): boolean {
+    if (this.#isEnding || this.#sending || this.#unansweredBytes > MAX_UNANSWERED_BYTES) return false;
+    return ((this.#next - this.#oldest) | 0) + 2 <= MAX_UNANSWERED;
+  }
+
+  /** Fails the task if it cannot be cloned. */
+  send(task: Task): void {
+    const { kind, target } = task;
+    this.#sending = task;
+    if (!this.#isDefined[target.id]) {
+      this.#isDefined[target.id] = true;
+      this.#post(DEFINE, new Posted(target), undefined);
+    }
+    try {
+      this.#post(kind | (target.id << KIND_BITS), task.parcel(), task);
+    } catch (cause) {
+      this.#sending = undefined;
+      task.failToSend(cause);
+      return;
+    }
+    this.#sending = undefined;
+    if (++this.load === 2) this.#progressAtMs = nowMs();
+    if (kind !== CHUNK) return;
+    const isSameSeries = task.series !== undefined && task.series === this.#series;
+    this.#window = isSameSeries ? Math.min(this.#window, MAX_CHUNK_WINDOW) : MIN_WINDOW;
+    this.#series = task.series;
+  }
+
+  /** Makes the thread usable again if `send` was interrupted during a copy. At any other point, its link cannot be trusted. */
+  repair(reason: Error): void {
+    const task = this.#sending;
+    if (!task) return;
+    this.#sending = undefined;
+    task.reject(reason);
+    const isOfDefinition = this.#lastHeader === DEFINE;
+    if (this.#link.repairPost() && !isOfDefinition) this.#link.claim((this.#next - 1) | 0);
+    else this.terminate(reason);
+  }
+
+  /** Sends the next call of a broadcast, if the thread has finished all else. */
+  sendPinned(): void {
+    while (this.pinned.length > 0 && this.load === 0 && this.#canSend) {
+      const call = this.pinned.shift()!;
+      if (!call.isOver) this.send(call);
+      this.#window = 1; // no task may follow a replay that fails
+    }
+  }
+
+  /** Hands replies that have arrived to their tasks. */
+  receive(): void {
+    const hadBacklog = this.load > 1;
+    let finished = 0;
+    for (let left = MAX_REPLIES_AT_ONCE; left > 0 && this.hasReply; left--) if (this.#receiveOne()) finished++;
+    if (finished === 0) return;
+    this.#hasReplied = true;
+    this.#window = Math.max(this.#window, MIN_WINDOW);
+    if (!hadBacklog) return;
+    const now = nowMs();
+    // At least twice what it has finished since the pool last looked, which may be seldom.
+    const growth = Math.max(MIN_WINDOW, WINDOW_MS / (now - this.#progressAtMs));
+    this.#window = Math.min(MAX_UNANSWERED, finished * growth) | 0;
+    this.#progressAtMs = now;
+  }
+
+  /**
+   * Withdraws the tasks that wait behind another one. The thread then gets no more until it has finished that.
+   *
+   * Of chunks it gives up only the newest, for an idle thread. Others could land behind a later item that waits for them.
+   * The same goes for calls that have only their spare copy left, because each of them needs an idle thread.
+   */
+  steal(): Task[] {
+    const newest = this.#newest;
+    const isOneByOne = newest?.kind === CHUNK || newest?.isMovable === false;
+    const tasks = this.#withdrawWaiting(isOneByOne ? Math.max(1, this.load - 1) : 1);
+    if (tasks.length > 0) this.#window = 1;
+    return tasks;
+  }
+
+  /** Withdraws the tasks that are over. If one of them has started, returns all behind it: they could wait forever. */
+  reclaim(): Task[] {
+    let hasStarted = false;
+    for (let ticket = this.#oldest; ticket !== this.#next; ticket = (ticket + 1) | 0) {
+      const task = this.#taskOf(ticket);
+      if (!task?.isOver) continue;
+      if (!this.#withdraw(ticket)) hasStarted = true;
+      // Only the thread can free a large argument that it was sent, so it gets no more until it has finished its task.
+      else if (!task.isMovable) this.#window = 1;
+    }
+    return hasStarted ? this.#withdrawWaiting(1) : [];
+  }
+
+  /** Sets whether the thread keeps the process alive. */
+  keepAlive(isNeeded: boolean): void {
+    if (isNeeded === this.#keepsAlive) return; // asked after each reply
+    this.#keepsAlive = isNeeded;
+    if (isNeeded) this.#worker.ref();
+    else this.#worker.unref();
+  }
+
+  /** Asks an idle thread to exit once it has finished its writes, or with `drains` also its timers. Its `exit` listeners run. */
+  end(drains: boolean): void {
+    this.isRetired = true;
+    if (this.#isEnding) return;
+    this.#isEnding = true;
+    this.#link.send(EXIT, drains ? DRAINS : 0); // gets no reply; the ring has room for it, as it is small
+  }
+
+  /** Terminates an ending thread if its writes take too long. Fake timers would cut them short, so it uses none. */
+  async limitEnd(onLoss: (error: Error) => void): Promise<void> {
+    if (this.#hasDeadline) return;
+    this.#hasDeadline = true;
+    // pairs with the notifies in pool-worker.ts and #exited
+    if ((await Atomics.waitAsync(this.#status, HAS_ENDED, 0, this.#writeTimeoutMs).value) !== 'timed-out') return;
+    onLoss(this.#unfinishedIo());
+    this.terminate();
+  }
+
+  /** Rejects its tasks, which are over unless `reason` is given. Returns whether this call interrupts one. */
+  terminate(reason?: Error): boolean {
+    const interrupts = !this.#isEnding && !this.isIdle;
+    if (reason) for (const task of this.#sent) task?.reject(reason);
+    this.#streams.fail(
+      reason ?? codedError('ERR_CROSSCORE_CLOSED', 'The pool has terminated the thread of this stream.'),
+    );
+    this.isRetired = this.#isEnding = this.#hasDeadline = this.#isTerminated = true;
+    void this.#worker.terminate();
+    return interrupts;
+  }
+
+  /** See program-end.ts. A task that still runs has had its `closeTimeoutMs`. */
+  #endWithProgram(): () => void {
+    if (this.isAbandoned && !this.hasReply && !this.#isTerminated) {
+      const message =
+        'The program has ended while an abandoned item or call of a pool was still running: raise closeTimeoutMs to let it finish.';
+      process.emit('warning', Object.assign(codedError('ERR_CROSSCORE_TIMEOUT', message), { name: 'Warning' })); // `emitWarning` would wait for the next tick
+    } else if (!this.#isTerminated && !this.#sending && (this.#hasReplied || this.hasReply)) {
+      this.#link.send(EXIT, this.#streams.isEmpty ? IS_LAST : IS_LAST | DROPS_STREAMS);
+      const deadlineMs = nowMs() + this.#writeTimeoutMs;
+      return () => {
+        // pairs with the notify in pool-worker.ts
+        if (Atomics.wait(this.#status, HAS_ENDED, 0, deadlineMs - nowMs()) === 'timed-out') throw this.#unfinishedIo();
+        // plain: the thread has ended
+        if (this.#status[HAS_CRASHED]) throw crashedAfterWork();
+      };
+    }
+    return () => {};
+  }
+
+  #unfinishedIo(): Error {
+    return codedError(
+      'ERR_CROSSCORE_TIMEOUT',
+      `A thread of the pool was terminated because it had not finished its I/O after ${this.#writeTimeoutMs} ms, so writes may be lost. Raise closeTimeoutMs, or call close({ force: true }) to skip the wait.`,
+    );
+  }
+
+  #taskOf(ticket: i32): Task | undefined {
+    return this.#sent[ticket & (MAX_UNANSWERED - 1)];
+  }
+
+  #post(header: i32, parcel: Parcel, task: Task | undefined): void {
+    const at = this.#next & (MAX_UNANSWERED - 1);
+    this.#next = (this.#next + 1) | 0; // also if it throws: a VOID message gets its reply
+    this.#sentBytes[at] = typeof parcel === 'number' || parcel instanceof Posted ? 0 : parcel.byteLength;
+    this.#unansweredBytes += this.#sentBytes[at];
+    this.#lastHeader = header;
+    this.#link.send(header, parcel, this.load >= MIN_BATCHED_LOAD);
+    this.#sent[at] = task;
+  }
+
+  #remove(ticket: i32): void {
+    this.#sent[ticket & (MAX_UNANSWERED - 1)] = undefined;
+    this.load--;
+  }
+
+  #withdraw(ticket: i32): boolean {
+    if (!this.#link.claim(ticket)) return false;
+    this.#remove(ticket);
+    return true;
+  }
+
+  /** Leaves `kept` tasks, and those that have started. Newest first, so that the thread cannot run one out of order. */
+  #withdrawWaiting(kept: number): Task[] {
+    const tasks: Task[] = [];
+    for (let ticket = (this.#next - 1) | 0; this.load > kept; ticket = (ticket - 1) | 0) {
+      const task = this.#taskOf(ticket);
+      if (!task) continue;
+      if (!this.#withdraw(ticket)) break;
+      tasks.push(task);
+    }
+    return tasks.reverse();
+  }
+
+  /** Returns whether the reply was that of a task. */
+  #receiveOne(): boolean {
+    let header: i32;
+    let value: unknown;
+    try {
+      value = this.#link.receive();
+      header = this.#link.header;
+    } catch (error) {
+      [header, value] = [FAILED, unreadable(error)];
+    }
+    if (header === VOID) return false; // the thread's next message says why
+    const ticket = this.#oldest;
+    const task = this.#taskOf(ticket);
+    this.#oldest = (ticket + 1) | 0;
+    this.#unansweredBytes -= this.#sentBytes[ticket & (MAX_UNANSWERED - 1)];
+    if (task) this.#remove(ticket);
+    for (const stream of this.#link.streams ?? []) {
+      if (task && !task.isOver && !(task instanceof Replay)) this.#streams.add(stream);
+      else discard(stream);
+    }
+    task?.receive(header, value);
+    return task !== undefined;
+  }
+
+  /** Returns whether another thread can run a task. Only the first of a thread's tasks can be parked without a spare. */
+  #recover(task: Task): boolean {
+    return task.isMovable || task.recover?.(() => this.#link.port.takeBackParked()) === true;
+  }
+
+  /** Fails the task that the thread was running, and returns those for other threads. */
+  #exited(code: number, error: unknown, onCrash: ThreadListener['onCrash']): Task[] {
+    const cause = error ?? codedError('ERR_CROSSCORE_THREAD_ENDED', `its thread ended with exit code ${code}`);
+    this.isRetired = true;
+    const wasAsked = this.#isEnding;
+    this.#isEnding = true;
+    while (this.hasReply) this.receive(); // the `exit` event may arrive before the thread's last replies
+    this.idleTimer.reset();
+    this.abandonedTimer.reset();
+    this.graceTimer.reset();
+    this.#streams.fail(cause);
+    Atomics.store(this.#status, IS_WRITING, 0); // [relaxed] the thread has ended; pairs with the load in isWriting
+    Atomics.store(this.#status, HAS_ENDED, 1); // [relaxed] pairs with the wait in limitEnd
+    Atomics.notify(this.#status, HAS_ENDED);
+    const unstarted = this.#withdrawWaiting(0);
+    // At most one task is left, as the thread replies before it claims the next.
+    // A thread that could not start fails its first task, or the pool would start new threads forever.
+    const losesFirst = !this.#hasReplied || (unstarted.length > 0 && !this.#recover(unstarted[0]));
+    this.#link.port.close();
+    const failed = this.#sent.find((task) => task) ?? (losesFirst ? unstarted.shift() : undefined);
+    const item = this.#status[ITEM]; // plain: the thread has ended
+    if (failed) failed.fail('ERR_CROSSCORE_THREAD_ENDED', cause, item === 0 ? undefined : `item ${item - 1}`);
+    else if (!wasAsked || error !== undefined)
+      process.emitWarning(`A thread of the pool has ended after its work: ${describe(cause)}`);
+    if (!failed && error !== undefined && this.#hasReplied && !this.#isTerminated) onCrash(crashedAfterWork({ cause }));
+    return unstarted;
+  }
+}
+
+function crashedAfterWork(options?: ErrorOptions): Error {
+  const message = 'A thread of the pool has crashed outside a task, so its writes may be lost.';
+  return codedError('ERR_CROSSCORE_THREAD_ENDED', message, options);
+}

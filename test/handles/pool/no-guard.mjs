@@ -1,5 +1,0 @@
-/** Has no `if (isMainThread)`: each of its threads would start others. */
-import { pool } from '../../../src/handles/pool/pool.ts';
-
-export default (item) => item;
-await pool({ threads: 1 }).map([1], import.meta.url);

@@ -1,6 +1,0 @@
-/** Takes its thread for a worker that was started by the user's program. */
-import { workerData } from 'node:worker_threads';
-import { open } from '../../../src/handles/open.ts';
-
-export default (item) => item;
-open(workerData).push(1);

@@ -1,0 +1,165 @@
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, expect, test } from 'vitest';
+import { team } from '../../src/library/index.ts';
+import { copyOf } from '../../src/library/team/data-copy.ts';
+import { temporaryFolder } from '../temporary-folder.ts';
+import type * as loops from './team/plain-data.ts';
+
+const threads = await team<typeof loops>(new URL('./team/plain-data.ts', import.meta.url), { threads: 2 });
+afterAll(() => threads.close());
+const EACH = { to: 2, schedule: 'static' } as const;
+
+test('each thread gets the values, holes, cycles and shared references of the data', () => {
+  const weights = [0.5, -0, Number.NaN, 3];
+  const sparse: number[] = [];
+  sparse[2 ** 30] = 1;
+  const cyclic: unknown[] = [weights];
+  cyclic.push(cyclic);
+  const holes = Object.assign(new Array(3), { 1: 7 });
+  const named = Object.assign([1, 2], { unit: 'm' });
+  const data = { weights, cyclic, holes, named, byKey: new Map([[weights, [1]]]), all: new Set([weights]) };
+  for (const copy of threads.collect('echo', { ...EACH, data }) as (typeof data)[]) {
+    expect(copy).toStrictEqual(data);
+    expect([copy.byKey.has(copy.weights), copy.all.has(copy.weights)]).toEqual([true, true]);
+    expect(copy.cyclic[0]).toBe(copy.weights);
+  }
+  expect(threads.collect('echo', { to: 1, data: sparse }).map((copy) => Object.keys(copy!))).toEqual([['1073741824']]);
+});
+
+test.each([
+  [0, 3],
+  [1, 3],
+  [0, 10_000],
+  [1, 10_000],
+])('a write of thread %i to a plain array of %i numbers fails the loop, and is undone', (writer, length) => {
+  threads.setData({ rows: [[1], new Array(length).fill(2)] });
+  expect(() => threads.for('writeAt', EACH, writer)).toThrow('has written to data.rows.1');
+  expect(threads.collect('firstOfRow', EACH, 1)).toEqual([2, 2]);
+  expect(() => threads.for('append', EACH)).toThrow('has written to data.rows.0');
+});
+
+test.each([1025, 2 ** 30])('a write to an array of %i holes fails the loop, also outside strict mode', (length) => {
+  const copy = copyOf({ out: new Array(length) });
+  const { out } = copy.value as { out: number[] };
+  Reflect.set(out, 3, 9); // like sloppy code, it ignores a failure
+  expect(() => copy.requireUnchanged()).toThrow('has written to data.out');
+  expect([out.length, Object.keys(out), copy.restore()]).toEqual([length, [], undefined]);
+});
+
+test.each([2, 0.5, 'text'])('every loop that writes to a long array of %s fails, and no other', (element) => {
+  threads.setData({ rows: [[1], new Array(1000).fill(element)] });
+  for (const writer of [0, 1]) {
+    threads.for('writeAt', EACH, -1);
+    expect(() => threads.for('writeAt', EACH, writer)).toThrow('has written');
+  }
+  expect(threads.collect('firstOfRow', EACH, 1)).toEqual([element, element]);
+});
+
+test.each([0, 1])('a write of thread %i is undone if its function then throws', (writer) => {
+  threads.setData({ rows: [[1], [2]] });
+  expect(() => threads.for('writeAndThrow', EACH, writer)).toThrow('after the write');
+  expect(threads.collect('firstOfRow', EACH, 1)).toEqual([2, 2]);
+});
+
+test('shared memory counts once, wherever it is in the data', () => {
+  const [first, second] = [8, 32].map((bytes) => new SharedArrayBuffer(bytes));
+  const data = { views: [1, new Int32Array(first), new Uint8Array(first)], byName: new Map([['a', { second }]]) };
+  expect([copyOf(data).newBytes, copyOf(data).newBytes]).toEqual([40, 0]);
+});
+
+test('data may be nested as deeply as a clone allows', () => {
+  let list: unknown[] = [];
+  // The Windows build has larger stack frames, and cannot clone 1,500 levels.
+  const levels = process.platform === 'win32' ? 500 : 1500;
+  for (let depth = 0; depth < levels; depth++) list = [list];
+  const data = { rows: [[7]], list };
+  expect(threads.collect('firstOfRow', { ...EACH, data }, 0)).toEqual([7, 7]);
+});
+
+test('a large buffer is not read element by element, whether it is rejected or left out of the clone', () => {
+  const upload = Buffer.alloc(2 ** 25);
+  const data = { rows: [[7]], upload };
+  expect(() => threads.setData(data)).toThrow('data.upload (Uint8Array) is not in shared memory');
+  threads.setData(Object.defineProperty(data, 'upload', { enumerable: false }));
+  expect(threads.collect('firstOfRow', EACH, 0)).toEqual([7, 7]);
+});
+
+test.each([1, 0.5, 'text'])('writes to several of many small arrays with %s are all found and undone', (element) => {
+  const data = Array.from({ length: 3000 }, (_, at) => [0, at, element]);
+  const copy = copyOf(data);
+  const rows = copy.value as typeof data;
+  rows[7][0] = -0;
+  rows[9].unshift(rows[8].pop()!); // end to end, the elements are the same
+  rows[2999][2] = 'other';
+  expect([copy.restore(), copy.restore()]).toEqual(['data.7', undefined]);
+  expect(rows).toEqual(data);
+});
+
+test('outside strict mode, a write of any thread to any kind of value fails the loop, and is undone', async () => {
+  class Account {
+    balance = 1;
+  }
+  const create = () => ({
+    stats: { count: 0, nested: [{ x: 0.5 }] },
+    account: new Account(),
+    byId: new Map([[1, { hits: 0 }]]),
+    seen: new Set([1]),
+    at: new Date(5),
+    error: new Error('old', { cause: { tries: 0 } }),
+    bins: [0, 0],
+    named: Object.assign([1], { unit: 'm' }),
+  });
+  const writes = [
+    ['stats', 'stats.count++'],
+    ['stats', 'stats.other = 1'],
+    ['stats', 'delete stats.count'],
+    ['stats.nested.0', 'stats.nested[0].x = 2'],
+    ['account', 'account.balance = 0'],
+    ['byId', 'byId.set(2, 0)'],
+    ['byId', 'byId.delete(1)'],
+    ['byId', 'byId[2] = 0'],
+    ['byId.0.1', 'byId.get(1).hits++'],
+    ['seen', 'seen.add(2)'],
+    ['seen', 'seen.clear()'],
+    ['at', 'at.setFullYear(2000)'],
+    ['error', "error.message = 'new'"],
+    ['error.cause', 'error.cause.tries++'],
+    ['bins', 'bins[-1] = 1'],
+    ['named', "named.unit = 'km'"],
+  ];
+  const parameters = `from, to, { ${Object.keys(create())} }, writer`;
+  const functions = writes.map(
+    ([, code], at) => `exports.write${at} = (${parameters}) => { if (from === writer) ${code}; };`,
+  );
+  const folder = temporaryFolder({ 'loops.cjs': `exports.echo = (from, to, data) => data; ${functions.join('')}` });
+  await using loops = await team(pathToFileURL(join(folder, 'loops.cjs')), { threads: 2 });
+  for (const [at, [path, code]] of writes.entries())
+    for (const writer of [0, 1]) {
+      loops.setData(create());
+      expect(() => loops.for(`write${at}`, EACH, writer), code).toThrow(`has written to data.${path},`);
+      expect(loops.collect('echo', EACH), code).toEqual([create(), create()]);
+    }
+});
+
+test('an error inside a result of collect() keeps its fields', async () => {
+  const source = "export default () => [Object.assign(new Error('no'), { code: 'EBAD' })]";
+  await using loops = await team(`data:text/javascript,${source}`, { threads: 2 });
+  expect(loops.collect('default', EACH).flat()).toMatchObject([{ code: 'EBAD' }, { code: 'EBAD' }]);
+});
+
+test.each([2, 1000])('a named property that a later loop adds to an array of %i numbers fails that loop', (length) => {
+  threads.setData({ rows: [[1], new Array(length).fill(2)] });
+  for (const writer of [0, 1]) {
+    threads.for('writeBefore', EACH, -1);
+    expect(() => threads.for('writeBefore', EACH, writer)).toThrow('has written to data.rows.1');
+  }
+  expect(threads.collect('echo', EACH)).toStrictEqual(Array(2).fill({ rows: [[1], new Array(length).fill(2)] }));
+});
+
+test('an array with holes and a named property is not mistaken for a changed one', () => {
+  const copy = copyOf(Object.assign(new Array(200), { 1: 7, unit: 'm' }));
+  expect(copy.restore()).toBeUndefined();
+  Object.assign(copy.value as object, { unit: 'km' });
+  expect(copy.restore()).toBe('data');
+});

@@ -1,0 +1,250 @@
+/** The threads of pools and teams finish accepted work, at `close()` and when the program has run out of work. */
+import { execFile } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { gunzipSync } from 'node:zlib';
+import { expect, onTestFinished, test } from 'vitest';
+import { type PoolOptions, pool } from '../../src/library/index.ts';
+import { temporaryFolder } from '../temporary-folder.ts';
+import { TIMEOUT_MS } from '../timeout.ts';
+
+const INDEX = new URL('../../src/library/index.ts', import.meta.url);
+
+/** Runs a one-file program in an empty folder. Its exports are the tasks, and `url` is its URL. */
+async function run(tasks: string, main: string, ...args: string[]) {
+  const program = `import * as fs from 'node:fs';
+    import { setTimeout as sleep } from 'node:timers/promises';
+    import { isMainThread } from 'node:worker_threads';
+    import { pool, team, transfer } from '${INDEX}';
+    const url = import.meta.url;
+    ${tasks}
+    if (isMainThread) void (async () => { ${main} })();`;
+  const cwd = temporaryFolder({ 'program.mjs': program });
+  const outcome = await new Promise<{ code: unknown; stdout: string; stderr: string }>((resolve) => {
+    execFile(process.execPath, ['program.mjs', ...args], { cwd, timeout: TIMEOUT_MS }, (error, stdout, stderr) =>
+      resolve({ code: error ? error.code : 0, stdout, stderr }),
+    );
+  });
+  return { ...outcome, file: existsSync(join(cwd, 'out')) ? readFileSync(join(cwd, 'out')) : Buffer.alloc(0) };
+}
+
+const CLEAN = { code: 0, stderr: '' };
+const LINGERING = `if (!isMainThread) {
+  setInterval(() => {}, 1000);
+  process.getBuiltinModule('node:net').createServer().listen(0, '127.0.0.1');
+}`;
+/** Each write starts when the one before has finished. */
+const WRITING = `export default function write() {
+  const log = fs.createWriteStream('out', { flags: 'a' });
+  void (async () => { for (let line = 0; line < 300; line++) await new Promise((done) => log.write('x', done)); })();
+}`;
+const STARTS = {
+  pool: 'const threads = pool({ threads: 2 }); await threads.broadcast(0, url);',
+  team: "const threads = await team(url, { threads: 2 }); await threads.forAsync('default', { to: 2, schedule: 'static' });",
+};
+
+test.for([
+  ['pool', 'await threads.close(); process.exit();', ''],
+  ['pool', 'await threads.close(); process.exit();', LINGERING],
+  ['pool', '', ''],
+  ['pool', '', LINGERING],
+  ['team', 'await threads.close(); process.exit();', LINGERING],
+  ['team', '', ''],
+] as const)('%# a %s finishes its buffered writes, but not its timers and sockets', async ([kind, end, lingering]) => {
+  const outcome = await run(WRITING + lingering, STARTS[kind] + end);
+  expect(outcome).toMatchObject(CLEAN);
+  expect(outcome.file).toHaveLength(600);
+});
+
+test('a thread that times out finishes its writes', async () => {
+  const main = `process.on('worker', (worker) => worker.on('exit', () => process.exit()));
+    setInterval(() => {}, 1000);
+    globalThis.kept = pool({ threads: 1, idleTimeoutMs: 0 }); // The threads of a collected pool wait for their timers.
+    await kept.run(0, url);`;
+  const outcome = await run(WRITING + LINGERING, main);
+  expect(outcome).toMatchObject(CLEAN);
+  expect(outcome.file).toHaveLength(300);
+});
+
+test('a thread finishes a compressed file, and prints from its exit listener', async () => {
+  const tasks = `export default function () {
+    const gzip = process.getBuiltinModule('node:zlib').createGzip();
+    gzip.pipe(fs.createWriteStream('out'));
+    gzip.end(process.getBuiltinModule('node:crypto').randomBytes(2 ** 22));
+    process.on('exit', () => console.log('ended'));
+  }`;
+  const outcome = await run(tasks + LINGERING, 'await pool({ threads: 1 }).run(0, url);');
+  expect(outcome).toMatchObject({ ...CLEAN, stdout: 'ended\n' });
+  expect(gunzipSync(outcome.file).length).toBe(2 ** 22);
+});
+
+test("a pool keeps its state for the program's beforeExit listener", async () => {
+  const main = `const threads = pool({ threads: 1 });
+    await threads.run(0, url);
+    process.once('beforeExit', async () => console.log(String(await sleep(20).then(() => threads.run(0, url)))));`;
+  expect(await run('let calls = 0; export default () => ++calls;', main)).toMatchObject({ ...CLEAN, stdout: '2\n' });
+});
+
+test('I/O that never ends is an error, at close() and at the end of the program', async () => {
+  const tasks = "export default () => void (async () => { for (;;) await fs.promises.stat('.'); })();";
+  const outcomes = await Promise.all(
+    ['await threads.close();', ''].map((end) =>
+      run(tasks, `const threads = pool(); await threads.run(0, url); ${end}`),
+    ),
+  );
+  for (const outcome of outcomes)
+    expect(outcome).toMatchObject({ code: 1, stderr: expect.stringContaining('writes may be lost') });
+});
+
+test("a team's write that fails rejects close()", async () => {
+  const tasks = "export default () => void fs.createWriteStream('no/such/folder').write('x');";
+  const { stdout } = await run(
+    tasks,
+    `${STARTS.team} await threads.close().catch(({ cause }) => console.log(cause.code));`,
+  );
+  expect(stdout).toBe('ENOENT\n');
+});
+
+test.for([
+  ['at close()', 'await threads.close().catch(({ cause }) => console.log(cause.code));', 0, 'ENOENT\n'],
+  [
+    'before close()',
+    'await exited; await threads.close().catch(({ cause }) => console.log(cause.code));',
+    0,
+    'ENOENT\n',
+  ],
+  ['at the end of the program', '', 1, ''],
+  ['before the end of the program', 'await exited;', 1, ''],
+] as const)("a pool's write that fails %s is an error", async ([when, end, code, stdout]) => {
+  // The first writes delay the failure until the thread is ending.
+  const tasks = `export default () => void (async () => {
+    for (let line = 0; line < 300; line++) await fs.promises.appendFile('out', 'x');
+    fs.createWriteStream('no/such/folder').write('x');
+  })();`;
+  const main = `const exited = new Promise((resolve) => process.on('worker', (worker) => worker.on('exit', resolve)));
+    const alive = setInterval(() => {}, 1000);
+    const threads = pool({ threads: 1 });
+    await threads.run(0, url);
+    ${end}
+    clearInterval(alive);`;
+  const outcome = await run(tasks, main);
+  expect(outcome, when).toMatchObject({ code, stdout });
+  expect(outcome.stdout + outcome.stderr).toContain('ENOENT');
+});
+
+const SLOW_ITEM = `export default async function (ms) {
+  if (ms === undefined) {
+    while (!fs.existsSync('out')) await sleep(5);
+    throw new Error('bad input');
+  }
+  fs.appendFileSync('out', 'head ');
+  await sleep(ms);
+  fs.appendFileSync('out', 'tail');
+}`;
+
+test('the running items of a failed map finish, however long they take', async () => {
+  const main = 'const threads = pool({ threads: 2 }); await threads.map([5500, undefined], url).catch(() => {});';
+  for (const outcome of await Promise.all(['await threads.close();', ''].map((end) => run(SLOW_ITEM, main + end))))
+    expect({ ...outcome, file: String(outcome.file) }).toMatchObject({ ...CLEAN, file: 'head tail' });
+});
+
+test.for([
+  [300, 20_000, 'head tail', /^$/],
+  [1e9, 50, 'head ', /raise closeTimeoutMs/],
+] as const)(
+  'an aborted call of %i ms keeps the program alive for up to %i ms',
+  async ([ms, limitMs, text, warning]) => {
+    const main = `const abort = new AbortController();
+    pool({ closeTimeoutMs: ${limitMs} }).run(${ms}, url, { signal: abort.signal }).catch(() => {});
+    while (!fs.existsSync('out')) await sleep(5);
+    abort.abort();`;
+    const { code, file, stderr } = await run(SLOW_ITEM, main);
+    expect([code, String(file), stderr]).toEqual([0, text, expect.stringMatching(warning)]);
+  },
+);
+
+test("the threads get the program's arguments, but do not take themselves for its main module", async () => {
+  const tasks = `export default () => [process.argv[1] === import.meta.filename, ...process.argv.slice(2)];`;
+  const main = `const threads = await team(url, { threads: 1 });
+    console.log(JSON.stringify([await pool().run(0, url), ...(await threads.collectAsync('default', 1))]));`;
+  const { stdout } = await run(tasks, main, '--rate', '3');
+  expect(JSON.parse(stdout)).toEqual(Array(2).fill([false, '--rate', '3']));
+});
+
+const STREAMS = `data:text/javascript,${encodeURIComponent(`import { setTimeout as sleep } from 'node:timers/promises';
+  import { transfer } from '${INDEX}';
+  const moved = (stream) => transfer({ stream }, [stream]);
+  export const exit = () => process.exit(1);
+  export function rows(ended) {
+    process.on('exit', () => Atomics.notify(ended.fill(1), 0));
+    let row = 0;
+    const pull = (controller) => sleep(10).then(() => (row < 10 ? controller.enqueue(row++) : controller.close()));
+    return moved(new ReadableStream({ pull }));
+  }
+  export function sink(total) {
+    const write = (amount) => sleep(60).then(() => void (total[1] += amount));
+    return moved(new WritableStream({ write, close: () => void Atomics.notify(total.fill(1, 0, 1), 0) }));
+  }`)}`;
+
+async function streamOf<Stream = ReadableStream<number>>(name: string, options: PoolOptions = {}) {
+  const workers = pool({ threads: 1, ...options });
+  onTestFinished(() => workers.close({ force: true }));
+  const words = new Int32Array(new SharedArrayBuffer(8));
+  const { stream } = (await workers.module(STREAMS).run(name, words)) as { stream: Stream };
+  // pairs with the notifies in STREAMS
+  return { workers, stream, words, done: () => Atomics.waitAsync(words, 0, 0).value };
+}
+
+async function countOf(stream: ReadableStream<number>): Promise<number> {
+  let count = 0;
+  for await (const _ of stream) count++;
+  return count;
+}
+
+test.for(['close', 'idle'])('a returned stream outlasts %s, and its thread ends after it', async (ending) => {
+  const { workers, stream, done } = await streamOf(
+    'rows',
+    ending === 'idle' ? { idleTimeoutMs: 1 } : { closeTimeoutMs: 1 },
+  );
+  if (ending === 'close') await workers.close();
+  await sleep(50);
+  expect(await countOf(stream)).toBe(10);
+  await done();
+});
+
+test('cancelling a returned stream lets its thread end', async () => {
+  const { workers, stream, done, words } = await streamOf('rows');
+  await stream.cancel();
+  await workers.close();
+  await done();
+  expect(words[0]).toBe(1);
+});
+
+test('a returned writable stream gets its last chunks after close()', async () => {
+  const { workers, stream, words, done } = await streamOf<WritableStream<number>>('sink');
+  await workers.close();
+  const writer = stream.getWriter();
+  for (const amount of [1, 2, 3]) await writer.write(amount);
+  await writer.close();
+  await done();
+  expect(words[1]).toBe(6);
+});
+
+test.for([
+  ['force', 'ERR_CROSSCORE_CLOSED'],
+  ['exit', 'ERR_CROSSCORE_THREAD_ENDED'],
+])('the reader of a stream that %s cuts gets an error', async ([ending, code]) => {
+  const { workers, stream } = await streamOf('rows');
+  if (ending === 'force') await workers.close({ force: true });
+  else await expect(workers.module(STREAMS).run('exit')).rejects.toThrow();
+  await expect(countOf(stream)).rejects.toMatchObject({ cause: { code } });
+});
+
+test('a stream that nobody reads does not keep the program alive', async () => {
+  const tasks = `export default function () {
+    const stream = new ReadableStream({ pull: (controller) => controller.enqueue(1) });
+    return transfer(stream, [stream]);
+  }`;
+  expect(await run(tasks, 'await pool({ threads: 1 }).run(0, url);')).toMatchObject(CLEAN);
+});
