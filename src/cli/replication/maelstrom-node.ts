@@ -1,8 +1,8 @@
 /** `crosscore maelstrom node`: one of our protocols, or a node program, as a Maelstrom node. */
 import { Console } from 'node:console';
-import { type Served, serve } from '../../maelstrom/serve.ts';
 import { asProtocol, defaultExportOf, errorText, isNodeProgram } from '../../nemesis/load.ts';
 import { findProtocols } from '../../replication/find.ts';
+import { type Served, serve } from '../../replication/maelstrom/serve.ts';
 import { type Arguments, wholeNumber } from '../terminal/arguments.ts';
 import type { Command } from '../terminal/command.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';

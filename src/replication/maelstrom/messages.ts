@@ -1,5 +1,5 @@
 /** Maelstrom's messages, after doc/protocol.md and doc/workloads.md of github.com/jepsen-io/maelstrom. */
-import type { Body } from '../net/program.ts';
+import type { Body } from '../../net/program.ts';
 
 export type Fields = Body & Readonly<Record<string, unknown>>;
 

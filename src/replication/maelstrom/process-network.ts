@@ -1,6 +1,6 @@
 /** Routes messages between node processes and clients in real time, and checks that they follow Maelstrom's protocol. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Body } from '../net/program.ts';
+import type { Body } from '../../net/program.ts';
 import { type Envelope, excerpt, type Fields, flawOfReply, parseEnvelope } from './messages.ts';
 import { NodeFailure, NodeProcess } from './node-process.ts';
 

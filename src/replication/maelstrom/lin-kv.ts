@@ -1,9 +1,9 @@
 /** Maelstrom's lin-kv workload: reads, writes and compare-and-swaps, whose history must be linearizable. */
-import type { Body, NodeProgram } from '../net/program.ts';
-import client, { type ClientState, type Workload as ClientWorkload, isFinished } from '../replication/client.ts';
-import { violationOf } from '../replication/consistency.ts';
-import type { History } from '../replication/history.ts';
-import { ERROR } from '../replication/kv.ts';
+import type { Body, NodeProgram } from '../../net/program.ts';
+import client, { type ClientState, type Workload as ClientWorkload, isFinished } from '../client.ts';
+import { violationOf } from '../consistency.ts';
+import type { History } from '../history.ts';
+import { ERROR } from '../kv.ts';
 import { ABORT, excerpt, type Fields, TIMEOUT } from './messages.ts';
 import { NodeFailure } from './node-process.ts';
 import type { ProcessNetwork } from './process-network.ts';

@@ -1,8 +1,8 @@
 /** Our protocols as Maelstrom nodes, connected within this process and on fake timers. */
 import { PassThrough } from 'node:stream';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { type Served, serve } from '../../src/maelstrom/serve.ts';
-import { findProtocols } from '../../src/replication/find.ts';
+import { findProtocols } from '../../../src/replication/find.ts';
+import { type Served, serve } from '../../../src/replication/maelstrom/serve.ts';
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] }));
 afterEach(() => void vi.useRealTimers());

@@ -1,6 +1,6 @@
 /** Runs a node program on the event loop, with real timers. Its disk is memory, because it never restarts. */
-import type { Body, NodeProgram } from '../net/program.ts';
-import { type NodeEvent, type NodeState, type Surroundings, step } from '../net/step.ts';
+import type { Body, NodeProgram } from '../../net/program.ts';
+import { type NodeEvent, type NodeState, type Surroundings, step } from '../../net/step.ts';
 
 /** Node.js runs a longer timeout at once. */
 const MAX_DELAY_MS = 2 ** 31 - 1;

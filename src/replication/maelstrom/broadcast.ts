@@ -1,8 +1,8 @@
 /** Maelstrom's broadcast workload: every acknowledged value must reach every node. */
-import { counted } from '../io/counted.ts';
-import { type Addition, fatesOf, type Read } from '../net/judges/broadcast-set.ts';
-import { topology } from '../net/topologies.ts';
-import { DEFINITE_ERRORS } from '../replication/client.ts';
+import { counted } from '../../io/counted.ts';
+import { type Addition, fatesOf, type Read } from '../../net/judges/broadcast-set.ts';
+import { topology } from '../../net/topologies.ts';
+import { DEFINITE_ERRORS } from '../client.ts';
 import { excerpt, type Fields } from './messages.ts';
 import { NodeFailure } from './node-process.ts';
 import {

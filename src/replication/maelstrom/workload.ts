@@ -1,5 +1,5 @@
 /** What the workloads share: their interface, and the course of a test. */
-import { createRandom } from '../stats/random.ts';
+import { createRandom } from '../../stats/random.ts';
 import type { Fields } from './messages.ts';
 import type { ProcessNetwork } from './process-network.ts';
 

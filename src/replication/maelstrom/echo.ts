@@ -1,5 +1,5 @@
 /** Maelstrom's echo workload: every request must come back with its payload. */
-import { counted } from '../io/counted.ts';
+import { counted } from '../../io/counted.ts';
 import { excerpt } from './messages.ts';
 import { NodeFailure } from './node-process.ts';
 import { CLIENTS, MAX_PAUSE_MS, type Outcome, runPhases, type Workload } from './workload.ts';

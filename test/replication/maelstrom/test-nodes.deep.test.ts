@@ -4,14 +4,14 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { withReplacements } from '../../src/check/seeded-bug.ts';
-import { PROJECT } from '../../src/io/paths.mjs';
-import { ProcessNetwork } from '../../src/maelstrom/process-network.ts';
-import { type NodeTest, testNodes, WORKLOADS } from '../../src/maelstrom/test-nodes.ts';
-import { readEverywhere, runPhases } from '../../src/maelstrom/workload.ts';
-import { findProtocols } from '../../src/replication/find.ts';
-import { commandOf, ended, start } from '../cli/lab-process.ts';
-import { TIMEOUT_MS } from '../timeout.ts';
+import { withReplacements } from '../../../src/check/seeded-bug.ts';
+import { PROJECT } from '../../../src/io/paths.mjs';
+import { findProtocols } from '../../../src/replication/find.ts';
+import { ProcessNetwork } from '../../../src/replication/maelstrom/process-network.ts';
+import { type NodeTest, testNodes, WORKLOADS } from '../../../src/replication/maelstrom/test-nodes.ts';
+import { readEverywhere, runPhases } from '../../../src/replication/maelstrom/workload.ts';
+import { commandOf, ended, start } from '../../cli/lab-process.ts';
+import { TIMEOUT_MS } from '../../timeout.ts';
 
 const NEVER = new AbortController().signal;
 const HAS_PYTHON = spawnSync('python3', ['--version']).status === 0;

@@ -2,9 +2,9 @@
  * Fits a replica to Maelstrom's lin-kv workload, whose keys and values are any JSON, whose replies have no further
  * fields, and whose clients neither retry nor follow a hint to the leader.
  */
-import { canonicalText } from '../net/plain.ts';
-import type { Body } from '../net/program.ts';
-import { ERROR } from '../replication/kv.ts';
+import { canonicalText } from '../../net/plain.ts';
+import type { Body } from '../../net/program.ts';
+import { ERROR } from '../kv.ts';
 import { type Fields, MALFORMED_REQUEST } from './messages.ts';
 
 const ARGUMENTS: ReadonlyMap<string, readonly string[]> = new Map([

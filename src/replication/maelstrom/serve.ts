@@ -1,9 +1,9 @@
 /** Runs a node program or a replica of a protocol as a Maelstrom node: one JSON message per line, in and out. */
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
-import type { Body, NodeProgram } from '../net/program.ts';
-import { ERROR } from '../replication/kv.ts';
-import type { Protocol } from '../replication/protocol.ts';
+import type { Body, NodeProgram } from '../../net/program.ts';
+import { ERROR } from '../kv.ts';
+import type { Protocol } from '../protocol.ts';
 import { leaderNamedBy, toReply, toRequest } from './lin-kv-replica.ts';
 import { type Envelope, excerpt, type Fields, MALFORMED_REQUEST, parseEnvelope } from './messages.ts';
 import { RealTimeNode } from './real-time-node.ts';
