@@ -1,5 +1,5 @@
 /** Controls: what the loop of repeat.ts costs by itself. */
-import type { Scenario } from '../../src/adapter/scenario.ts';
+import type { Scenario } from '../../src/user-modules/scenario.ts';
 
 export const empty: Scenario = { setup: () => null, threads: [() => {}] };
 

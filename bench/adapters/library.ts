@@ -1,5 +1,5 @@
 /** Baselines for users' objects that bench/objects has no counterpart of: semaphores, and async methods. */
-import type { Adapter } from '../../src/adapter/adapter.ts';
+
 import {
   type Barrier,
   barrier,
@@ -14,6 +14,7 @@ import {
   type Semaphore,
   semaphore,
 } from '../../src/library/index.ts';
+import type { Adapter } from '../../src/user-modules/adapter.ts';
 
 const release = (guard: Guard): void => guard.release();
 

@@ -1,12 +1,12 @@
 /** bench/lock/contended.ts for an adapter whose methods return promises. */
 import { setImmediate as immediate } from 'node:timers/promises';
-import { guardOf } from '../../src/adapter/adapter.ts';
 import { nowNs } from '../../src/atomics/clock.ts';
 import { stepsFor } from '../../src/atomics/steps-for.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { i32, LockSpec, ScenarioSpec, Words } from '../../src/contract.ts';
 import { begin, isGathered } from '../../src/lab/harness/gather.ts';
 import { ITEMS, OPS, SCRATCH, STOP } from '../../src/lab/harness/protocol.ts';
+import { guardOf } from '../../src/user-modules/adapter.ts';
 import { countInside, finish, LOOK_MASK, timesInside } from '../lock/_exclusion.ts';
 import contended from '../lock/contended.ts';
 import { objects } from './subject.ts';

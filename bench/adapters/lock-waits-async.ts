@@ -1,11 +1,11 @@
 /** bench/lock/waits.ts for an adapter whose methods return promises. */
 import { setImmediate as immediate } from 'node:timers/promises';
-import { guardOf } from '../../src/adapter/adapter.ts';
 import { nowNs } from '../../src/atomics/clock.ts';
 import { stepsFor } from '../../src/atomics/steps-for.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { i32, LockSpec, ScenarioSpec, Words } from '../../src/contract.ts';
 import { ITEMS, SCRATCH, STOP } from '../../src/lab/harness/protocol.ts';
+import { guardOf } from '../../src/user-modules/adapter.ts';
 import { countInside, finish, timesInside } from '../lock/_exclusion.ts';
 import { beginTiming, beginWait, completeSection, endWait } from '../lock/_waits.ts';
 import waits from '../lock/waits.ts';

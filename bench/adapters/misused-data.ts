@@ -1,7 +1,7 @@
 /** Observes whether a function treats its copy of the data as the original. That slows the calls, so no timed thread may use it. */
 import { types } from 'node:util';
-import { CREATE_IN_THREAD, type Loss, partsOf } from '../../src/adapter/copies.ts';
 import { sharedRanges } from '../../src/machine/memory/shared-ranges.ts';
+import { CREATE_IN_THREAD, type Loss, partsOf } from '../../src/user-modules/copies.ts';
 
 type Report = (message: string) => void;
 

@@ -1,10 +1,10 @@
 /** thread-function.ts for threads that time nothing: they find out whether a call does its work before it returns. */
 import { types } from 'node:util';
-import type { Connection } from '../../src/adapter/connection.ts';
-import { messageOf, ROW_FAULT, SHARING_FAULT, TIME_CALL_ALONE } from '../../src/adapter/thrown.ts';
 import type { Peer, Words } from '../../src/contract.ts';
 import { ownValue, prototypeChain } from '../../src/io/own-data.ts';
 import { nowMs } from '../../src/lab/harness/real-clock.ts';
+import type { Connection } from '../../src/user-modules/connection.ts';
+import { messageOf, ROW_FAULT, SHARING_FAULT, TIME_CALL_ALONE } from '../../src/user-modules/thrown.ts';
 import { replaceFunction } from './call-loops.ts';
 import { LeftCallbacks } from './left-callbacks.ts';
 import { mayLeaveMicrotasks, runMicrotasks } from './microtasks.ts';

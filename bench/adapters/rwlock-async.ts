@@ -1,12 +1,12 @@
 /** bench/rwlock/sharing.ts for an adapter whose methods return promises. */
 import { setImmediate as immediate } from 'node:timers/promises';
-import { guardOf } from '../../src/adapter/adapter.ts';
 import { nowNs } from '../../src/atomics/clock.ts';
 import { stepsFor } from '../../src/atomics/steps-for.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { i32, RwLockSpec, ScenarioSpec, Words } from '../../src/contract.ts';
 import { awaitOthers, begin, isGathered, leave } from '../../src/lab/harness/gather.ts';
 import { ERRORS, GUARDED, ITEMS, OPS, SCRATCH, STOP, SUM } from '../../src/lab/harness/protocol.ts';
+import { guardOf } from '../../src/user-modules/adapter.ts';
 import sharing from '../rwlock/sharing.ts';
 import { objects } from './subject.ts';
 

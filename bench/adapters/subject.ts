@@ -1,11 +1,12 @@
 /**
  * The object of an adapter (docs/guide/own-code.md) as a subject of the scenarios of its kind. Each
- * function is one call of a method, as in bench/objects. src/lab/adapter has the descriptor.
+ * function is one call of a method, as in bench/objects. src/lab/user-labs has the descriptor.
  */
-import { guardOf, type MethodName, type Methods, wasFull } from '../../src/adapter/adapter.ts';
-import { type Connection, openConnection } from '../../src/adapter/connection.ts';
+
 import { relax, STAY_AWAY } from '../../src/atomics/backoff.ts';
 import type { i32, Peer, Words } from '../../src/contract.ts';
+import { guardOf, type MethodName, type Methods, wasFull } from '../../src/user-modules/adapter.ts';
+import { type Connection, openConnection } from '../../src/user-modules/connection.ts';
 import { viewOf } from '../objects/_view.ts';
 import { Attached } from '../ring/_attached.ts';
 import { toNative } from './thenables.ts';

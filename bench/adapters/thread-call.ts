@@ -1,4 +1,4 @@
-import type { Scenario } from '../../src/adapter/scenario.ts';
+import type { Scenario } from '../../src/user-modules/scenario.ts';
 import { Attached } from '../ring/_attached.ts';
 import type { EmptyResults } from './empty-results.ts';
 

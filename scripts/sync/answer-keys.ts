@@ -11,7 +11,7 @@ import { LOWER_BOUND_MARK } from '../../src/lab/conclude/overview-values.ts';
 import type { NumberAsked, Prediction } from '../../src/lab/conclude/predictions.ts';
 import { findLab } from '../../src/lab/find.ts';
 import { withOwn } from '../../src/lab/plan/own-registry.ts';
-import { atDistance, atOneDistance, roundTripsOf } from '../../src/results/values/distances.ts';
+import { atDistance, atOneDistance, roundTripsOf } from '../../src/results/values/trials-at-distance.ts';
 
 /** These answers follow from a calculation, which the handout shows. */
 const CALCULATED = ['pinning 1', 'replication 2', 'replication 3', 'tail 1', 'tail 4'];

@@ -6,7 +6,7 @@ import { markdownTable } from '../../src/io/markdown-table.ts';
 import { shortTimes, significant } from '../../src/io/quantity.ts';
 import type { Registry } from '../../src/kernel/registry.ts';
 import type { Cell, StoredRun } from '../../src/results/format/schema.ts';
-import { atDistance, distinctRoundTrips, roundTripsOf } from '../../src/results/values/distances.ts';
+import { atDistance, distinctRoundTrips, roundTripsOf } from '../../src/results/values/trials-at-distance.ts';
 import { nsPerOp, trialValue } from '../../src/results/values/value.ts';
 import { factorOf, geometricMean } from '../../src/simulate/check/agreement.ts';
 import { comparableCells, simulateCase } from '../../src/simulate/check/records.ts';

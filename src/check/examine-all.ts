@@ -1,7 +1,7 @@
 /** Explores programs in worker threads, so that the calling thread can still handle interrupts. */
 import { Piscina } from 'piscina';
-import { CHECKER_LIMITS } from '../adapter/checker-limits.ts';
 import { moduleUrl } from '../io/paths.mjs';
+import { CHECKER_LIMITS } from '../user-modules/checker-limits.ts';
 import type { Examined } from './examine.ts';
 
 /** A program, identified by its subject's file and its index in the plan. */

@@ -3,8 +3,8 @@
 import { placementMarks } from '../results/caveats/placement-doubts.ts';
 import { CELL_HEADER, cellLine, csvLine, paramsText } from '../results/format/csv.ts';
 import type { LabResult } from '../results/format/schema.ts';
-import { withAllTrials } from '../results/values/distances.ts';
 import { resamplingOf } from '../results/values/resampling.ts';
+import { withAllTrials } from '../results/values/trials-at-distance.ts';
 import { failureOf, trialValue } from '../results/values/value.ts';
 import { figuresOf } from './collect/figures.ts';
 import type { Side } from './read-sides.ts';

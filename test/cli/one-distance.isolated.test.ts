@@ -32,7 +32,7 @@ import { Workspace } from '../../src/course/workspace.ts';
 import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { measureLab } from '../../src/lab/measure/measure.ts';
 import type { AnyRun } from '../../src/results/format/schema.ts';
-import { withAllTrials } from '../../src/results/values/distances.ts';
+import { withAllTrials } from '../../src/results/values/trials-at-distance.ts';
 import { profileFrom } from '../../src/simulate/profile-from.ts';
 import { simulateTraffic } from '../../src/simulate/traffic/traffic.ts';
 import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';

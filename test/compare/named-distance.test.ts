@@ -15,7 +15,7 @@ import { renderPage } from '../../src/report/page/page.ts';
 import type { Cell, LabResult, Trial } from '../../src/results/format/schema.ts';
 import { otherDistanceRatio } from '../../src/results/text/distance-text.ts';
 import { placementNotes } from '../../src/results/text/placement-notes.ts';
-import { atOneDistance, withAllTrials } from '../../src/results/values/distances.ts';
+import { atOneDistance, withAllTrials } from '../../src/results/values/trials-at-distance.ts';
 import { inventedScreen } from '../labs/invented-screens.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { onMachines } from './lab-screens.ts';

@@ -10,10 +10,10 @@ import { costRows, verdictText } from '../../src/compare/words.ts';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import { costTexts } from '../../src/report/terminal/native-text.ts';
 import { caseValue } from '../../src/results/values/case-value.ts';
-import { labsAtOneDistance } from '../../src/results/values/distances.ts';
 import { pairsOf } from '../../src/results/values/pair-matrix.ts';
 import { costBounds } from '../../src/results/values/series.ts';
 import { summarize } from '../../src/results/values/summary.ts';
+import { labsAtOneDistance } from '../../src/results/values/trials-at-distance.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { sideOf } from './series.ts';
 

@@ -17,7 +17,7 @@ import { renderPage } from '../../src/report/page/page.ts';
 import { writeReport } from '../../src/report/page/write-report.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { atOneDistance } from '../../src/results/values/distances.ts';
+import { atOneDistance } from '../../src/results/values/trials-at-distance.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { HOSTILE, planted } from './fixtures/hostile-texts.ts';
 

@@ -13,7 +13,7 @@ import { writeReport } from '../../src/report/page/write-report.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import { InvalidResult } from '../../src/results/format/result-file.ts';
 import type { AnyRun } from '../../src/results/format/schema.ts';
-import { atOneDistance } from '../../src/results/values/distances.ts';
+import { atOneDistance } from '../../src/results/values/trials-at-distance.ts';
 import { callAll } from '../cli/calls.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { TIMEOUT_MS } from '../timeout.ts';

@@ -6,8 +6,6 @@ import { gzipSync } from 'node:zlib';
 import { Header } from 'tar';
 import { expect, test } from 'vitest';
 import { ZipFile } from 'yazl';
-import { findModule } from '../../src/adapter/inspect.ts';
-import { inspectScenarios } from '../../src/adapter/shape.ts';
 import { requireFewSwept } from '../../src/cli/lab/workload.ts';
 import { handedIn } from '../../src/compare/collect/handed-in.ts';
 import { tarEntries } from '../../src/compare/collect/tar-entries.ts';
@@ -17,6 +15,8 @@ import { readText } from '../../src/io/user-file.ts';
 import { namedFiles } from '../../src/kernel/registry.ts';
 import { readLatencyCsv } from '../../src/results/format/latency-csv.ts';
 import { readResults } from '../../src/results/format/read-result.ts';
+import { findModule } from '../../src/user-modules/inspect.ts';
+import { inspectScenarios } from '../../src/user-modules/shape.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 
 const MIB = 2 ** 20;

@@ -5,7 +5,7 @@ import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { findLab } from '../../src/lab/find.ts';
 import { readResults } from '../../src/results/format/read-result.ts';
 import { readResultFile } from '../../src/results/format/result-file.ts';
-import { atOneDistance } from '../../src/results/values/distances.ts';
+import { atOneDistance } from '../../src/results/values/trials-at-distance.ts';
 import { subjects } from '../labs/invented-runs.ts';
 import { narrowedRun } from '../labs/narrowed-runs.ts';
 import { comparedIn } from './invented-experiments.ts';

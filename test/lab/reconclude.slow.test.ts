@@ -15,7 +15,7 @@ import { readResult } from '../../src/results/format/read-result.ts';
 import type { AnyRun, LabResult } from '../../src/results/format/schema.ts';
 import { upgradeRun } from '../../src/results/format/upgrade-run.ts';
 import { findingText, sectionFindings } from '../../src/results/text/finding-text.ts';
-import { atOneDistance } from '../../src/results/values/distances.ts';
+import { atOneDistance } from '../../src/results/values/trials-at-distance.ts';
 import { simulatedHost } from '../../src/simulate/host.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
 import { registry, subjects } from '../labs/invented-runs.ts';

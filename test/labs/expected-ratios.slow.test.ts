@@ -1,7 +1,7 @@
 /** The gallery's real and simulated runs show what we expect of the hardware and of the algorithms. */
 import { describe, expect, test } from 'vitest';
 import { isSimulated } from '../../src/results/caveats/model-error.ts';
-import { atOneDistance } from '../../src/results/values/distances.ts';
+import { atOneDistance } from '../../src/results/values/trials-at-distance.ts';
 import { outcomesIn } from './expectation.ts';
 import { ALGORITHMS } from './expected-algorithms.ts';
 import { HARDWARE } from './expected-hardware.ts';

@@ -11,8 +11,8 @@ import { renderOverviewTable } from '../../src/report/terminal/overview-table.ts
 import { screenTables } from '../../src/report/terminal/screen-tables.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { textWithInterval } from '../../src/results/text/interval-scope.ts';
-import { atOneDistance } from '../../src/results/values/distances.ts';
 import { captionWithNotes, shownTables } from '../../src/results/values/overview-table.ts';
+import { atOneDistance } from '../../src/results/values/trials-at-distance.ts';
 import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { registry, subjects } from './invented-runs.ts';

@@ -8,7 +8,7 @@ import { countOutcomes } from '../../src/lab/measure/outcomes.ts';
 import type { Choice } from '../../src/lab/plan/plan.ts';
 import { SETTINGS } from '../../src/lab/plan/settings.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
-import { atOneDistance } from '../../src/results/values/distances.ts';
+import { atOneDistance } from '../../src/results/values/trials-at-distance.ts';
 import { simulatedHost } from '../../src/simulate/host.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
 import { registry as shipped } from './invented-runs.ts';

@@ -24,8 +24,8 @@ import type { LabResult } from '../../src/results/format/schema.ts';
 import { timeText } from '../../src/results/text/caption.ts';
 import { sectionAnswers } from '../../src/results/text/finding-text.ts';
 import { placementSentence, smtCaveat } from '../../src/results/text/placement-span.ts';
-import { labsAtOneDistance } from '../../src/results/values/distances.ts';
 import { summarize } from '../../src/results/values/summary.ts';
+import { labsAtOneDistance } from '../../src/results/values/trials-at-distance.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { subjects } from './invented-runs.ts';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { findLabs } from '../../src/lab/find.ts';
 import { measureLab, planLab, type RunRequest } from '../../src/lab/measure/measure.ts';
-import { atOneDistance } from '../../src/results/values/distances.ts';
+import { atOneDistance } from '../../src/results/values/trials-at-distance.ts';
 import { simulatedHost } from '../../src/simulate/host.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
 import { allConfirmed, outcomesIn } from './expectation.ts';

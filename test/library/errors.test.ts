@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { channel, latch, mutex, pool, ring, semaphore } from '../../src/library/index.ts';
 import { sourceFiles } from '../architecture/source-files.ts';
 
-const files = sourceFiles('src/library', 'src/library/memory');
+const files = sourceFiles('src/library');
 
 test('the library creates errors only through the functions that add a code', () => {
   const uncoded = /(?<!withCode\(\s*'\w+',\s*)new (?:Type|Range)?Error\(/;

@@ -9,7 +9,7 @@ import { readNamed, type Side } from '../../src/compare/read-sides.ts';
 import { readResults } from '../../src/results/format/read-result.ts';
 import { readResultFile } from '../../src/results/format/result-file.ts';
 import type { AnyRun } from '../../src/results/format/schema.ts';
-import { withAllTrials } from '../../src/results/values/distances.ts';
+import { withAllTrials } from '../../src/results/values/trials-at-distance.ts';
 
 /** Those that were measured on a real machine. */
 export const RECORDED_LABS = readdirSync(join(import.meta.dirname, 'recorded')).flatMap(

@@ -9,7 +9,7 @@ import { findDoubts } from '../../src/results/caveats/doubts.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { caseValue } from '../../src/results/values/case-value.ts';
 import { ratioTo } from '../../src/results/values/compare-cells.ts';
-import { atOneDistance } from '../../src/results/values/distances.ts';
+import { atOneDistance } from '../../src/results/values/trials-at-distance.ts';
 import { SimulatedCell } from '../../src/simulate/cell.ts';
 import { simulatedHost } from '../../src/simulate/host.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';

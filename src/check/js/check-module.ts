@@ -1,7 +1,7 @@
 /** Checks the programs of a user's module in worker threads. */
 import { availableParallelism } from 'node:os';
-import type { FoundModule } from '../../adapter/inspect.ts';
 import { shellWord } from '../../io/shell-word.ts';
+import type { FoundModule } from '../../user-modules/inspect.ts';
 import { type Answer, examineAll } from '../examine-all.ts';
 import { type ModuleOptions, PROGRAM_TIMEOUT_MS, TIMEOUT_MS } from './module-options.ts';
 import type { ModuleProgram } from './module-program.ts';

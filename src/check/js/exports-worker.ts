@@ -1,16 +1,16 @@
 /** Finds out in simulated runs what a user's module is. It may be a program, which must not run for real. */
 import { parentPort, workerData } from 'node:worker_threads';
-import { type Adapter, adapterIn, KIND_METHODS, type Shape } from '../../adapter/adapter.ts';
-import { callsOwnFunction } from '../../adapter/commonjs.ts';
-import type { Simulated } from '../../adapter/inspect.ts';
-import { scenariosIn } from '../../adapter/scenario.ts';
+import { type Adapter, adapterIn, KIND_METHODS, type Shape } from '../../user-modules/adapter.ts';
+import { callsOwnFunction } from '../../user-modules/commonjs.ts';
+import type { Simulated } from '../../user-modules/inspect.ts';
+import { scenariosIn } from '../../user-modules/scenario.ts';
 import {
   type Host,
   type Inspected,
   inspectExports,
   inspectScenarios,
   type ScenarioShape,
-} from '../../adapter/shape.ts';
+} from '../../user-modules/shape.ts';
 import { check, type Result } from './check.ts';
 import { Features } from './features.ts';
 import { loaderOf } from './modules/loader.ts';

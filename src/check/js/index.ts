@@ -11,9 +11,9 @@ import { cleanRunsText } from './clean-runs.ts';
 import { MIN_PREEMPTIONS, type ModuleOptions } from './module-options.ts';
 
 /** @public */
-export type { Adapter, CreateOptions, OpenOptions } from '../../adapter/adapter.ts';
+export type { Adapter, CreateOptions, OpenOptions } from '../../user-modules/adapter.ts';
 /** @public */
-export type { MainScenario, Scenario } from '../../adapter/scenario.ts';
+export type { MainScenario, Scenario } from '../../user-modules/scenario.ts';
 
 export interface CheckOptions {
   /** Only the programs or scenarios whose name contains this. */
@@ -98,7 +98,7 @@ export async function check(module: URL | string, options: CheckOptions = {}): P
   if (!('registerHooks' in Module))
     throw new Error(`check() needs Node.js 22.15 or newer, found ${process.versions.node}.`);
   // Not a static import, which an older Node.js would reject with a SyntaxError.
-  const { findModule, refusal, refuseNearMiss } = await import('../../adapter/inspect.ts');
+  const { findModule, refusal, refuseNearMiss } = await import('../../user-modules/inspect.ts');
   const found = await findModule(
     String(module).startsWith('file:') ? fileURLToPath(module) : resolve(String(module)),
     args,

@@ -1,7 +1,7 @@
 /** One program of a user's module. */
-import type { SetupOptions } from '../../adapter/scenario.ts';
-import type { ScenarioShape } from '../../adapter/shape.ts';
-import type { Helper } from '../../adapter/unknown-keys.ts';
+import type { SetupOptions } from '../../user-modules/scenario.ts';
+import type { ScenarioShape } from '../../user-modules/shape.ts';
+import type { Helper } from '../../user-modules/unknown-keys.ts';
 import { type Program, threadName } from './programs/program.ts';
 import type { Body, Scenario, Self } from './scenario.ts';
 

@@ -1,14 +1,14 @@
 /** The programs of a user's scenarios: one for each combination of the thread counts and parameters that a lab runs. */
 import { types } from 'node:util';
-import { type Kinds, kindsOf, partsOf, restoreKinds } from '../../adapter/copies.ts';
+import { type Kinds, kindsOf, partsOf, restoreKinds } from '../../user-modules/copies.ts';
 import {
   MAX_SCENARIO_THREADS,
   type MainScenario,
   type SetupOptions,
   scenarioNamed,
   type Scenario as UserScenario,
-} from '../../adapter/scenario.ts';
-import type { ScenarioShape } from '../../adapter/shape.ts';
+} from '../../user-modules/scenario.ts';
+import type { ScenarioShape } from '../../user-modules/shape.ts';
 import { bodies, type ModuleProgram } from './module-program.ts';
 import { ObjectOpener } from './open-objects.ts';
 import { threadName } from './programs/program.ts';

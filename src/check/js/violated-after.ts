@@ -1,5 +1,5 @@
 /** Asks the model checker briefly whether a scenario's own check fails. */
-import type { FoundScenarios } from '../../adapter/inspect.ts';
+import type { FoundScenarios } from '../../user-modules/inspect.ts';
 import { checkTasks, moduleTasks } from './check-module.ts';
 import type { ModuleOptions } from './module-options.ts';
 

@@ -9,7 +9,7 @@ import { findLab } from '../../lab/find.ts';
 import { planLab } from '../../lab/measure/measure.ts';
 import type { RunProgress } from '../../lab/measure/run.ts';
 import type { StoredRun } from '../../results/format/schema.ts';
-import { labsAtOneDistance } from '../../results/values/distances.ts';
+import { labsAtOneDistance } from '../../results/values/trials-at-distance.ts';
 import { simulatedMachine, USUAL } from '../../simulate/machine.ts';
 import { profileFrom } from '../../simulate/profile-from.ts';
 import { waitingCosts } from '../../simulate/waiting-costs.ts';

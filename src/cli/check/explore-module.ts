@@ -1,6 +1,5 @@
 /** `npm run explore -- ./mine.js`: checks a user's own module in ordinary JavaScript. */
 
-import { findModule, isModulePath, refusal, refuseNearMiss } from '../../adapter/inspect.ts';
 import type { Examined } from '../../check/examine.ts';
 import type { Answer } from '../../check/examine-all.ts';
 import type { CleanRuns, Exploration } from '../../check/explore/exploration.ts';
@@ -19,6 +18,7 @@ import { commandLine } from '../../io/command-line.ts';
 import { counted } from '../../io/counted.ts';
 import { withPublicSentence } from '../../io/public-text.ts';
 import { writePage } from '../../io/write-page.ts';
+import { findModule, isModulePath, refusal, refuseNearMiss } from '../../user-modules/inspect.ts';
 import { type Arguments, wholeNumber } from '../terminal/arguments.ts';
 import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';

@@ -1,11 +1,11 @@
 /** Selects what `npm run explore` explores. */
 import { resolve } from 'node:path';
-import { findModule } from '../../adapter/inspect.ts';
 import { CompileError, Library } from '../../check/explore/compile/library.ts';
 import type { Planned } from '../../check/plan.ts';
 import { programsFor } from '../../check/programs-for.ts';
 import { acceptIfAnswer } from '../../kernel/accept-answer.ts';
 import { ContractError, discover, type FoundSubject, namedFiles, OWN_CODE } from '../../kernel/registry.ts';
+import { findModule } from '../../user-modules/inspect.ts';
 import { type Arguments, knownName, pathList } from '../terminal/arguments.ts';
 import { UsageError } from '../terminal/failure.ts';
 

@@ -2,12 +2,12 @@
 
 import { availableParallelism } from 'node:os';
 import { dirname } from 'node:path';
-import { isModulePath } from '../../adapter/inspect.ts';
 import { type Answer, examineAll } from '../../check/examine-all.ts';
 import { spaceTimeDiagram } from '../../check/explore/space-time.ts';
 import { PROGRAM_TIMEOUT_MS, TIMEOUT_MS, TIMERS_MS } from '../../check/js/module-options.ts';
 import { withPublicSentence } from '../../io/public-text.ts';
 import { writePage } from '../../io/write-page.ts';
+import { isModulePath } from '../../user-modules/inspect.ts';
 import { type Arguments, type Flags, seedOf } from '../terminal/arguments.ts';
 import { fromCaller } from '../terminal/caller-folder.ts';
 import type { Command } from '../terminal/command.ts';

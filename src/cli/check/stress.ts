@@ -1,6 +1,5 @@
 /** `npm run stress`: runs subjects on real threads in random configurations and checks all results. */
 
-import { findAdapter, isModulePath } from '../../adapter/inspect.ts';
 import { stressAdapter } from '../../check/stress/adapter/stress-adapter.ts';
 import { outcomeTotals } from '../../check/stress/litmus/litmus.ts';
 import { type Stressed, stress, type Watcher } from '../../check/stress/stress.ts';
@@ -8,6 +7,7 @@ import { commandLine } from '../../io/command-line.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import { discover } from '../../kernel/registry.ts';
 import { readTopology } from '../../machine/topology.ts';
+import { findAdapter, isModulePath } from '../../user-modules/inspect.ts';
 import { type Arguments, pathList } from '../terminal/arguments.ts';
 import { fromCaller, REPORTS } from '../terminal/caller-folder.ts';
 import type { Command } from '../terminal/command.ts';

@@ -1,7 +1,7 @@
 /** Model-checks the `after` of a lab's row. */
 import { commandLine } from '../../io/command-line.ts';
 import { shellWord } from '../../io/shell-word.ts';
-import type { AfterCheck } from '../../lab/adapter/row-faults.ts';
+import type { AfterCheck } from '../../lab/user-labs/row-faults.ts';
 import { publicPath } from '../../results/format/stored-command.ts';
 
 export const checkAfter: AfterCheck = async ({ file, shape }, cases, signal) => {

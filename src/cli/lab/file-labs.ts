@@ -1,17 +1,17 @@
 /** `lab ./mine.js` and `lab locks ./mine.js`: checks the user's files and flags, and makes a lab of them. */
 
-import type { MeasuredKind, Shape } from '../../adapter/adapter.ts';
-import { type FoundAdapter, type FoundScenarios, findRunnable, isModulePath } from '../../adapter/inspect.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import { discover } from '../../kernel/registry.ts';
-import { adapterLab } from '../../lab/adapter/adapter-lab.ts';
-import { scenarioRows, withDistinctNames } from '../../lab/adapter/row-names.ts';
-import { ignoredKeys } from '../../lab/adapter/row-warnings.ts';
-import { declaredValues, scenarioLab } from '../../lab/adapter/scenario-lab.ts';
-import { COUNTERPARTS } from '../../lab/adapter/subjects.ts';
 import { withOwn } from '../../lab/plan/own-registry.ts';
 import type { LabSpec } from '../../lab/spec.ts';
+import { adapterLab } from '../../lab/user-labs/adapter-lab.ts';
+import { scenarioRows, withDistinctNames } from '../../lab/user-labs/row-names.ts';
+import { ignoredKeys } from '../../lab/user-labs/row-warnings.ts';
+import { declaredValues, scenarioLab } from '../../lab/user-labs/scenario-lab.ts';
+import { COUNTERPARTS } from '../../lab/user-labs/subjects.ts';
+import type { MeasuredKind, Shape } from '../../user-modules/adapter.ts';
+import { type FoundAdapter, type FoundScenarios, findRunnable, isModulePath } from '../../user-modules/inspect.ts';
 import { type Arguments, nameList } from '../terminal/arguments.ts';
 import { fromCaller } from '../terminal/caller-folder.ts';
 import { UsageError } from '../terminal/failure.ts';

@@ -32,7 +32,7 @@ async function namesFor(words: readonly string[]): Promise<string[]> {
     return parameterNames(lab, withOwn(lab, await discover()));
   }
   // Only a user's file needs this module and its packages.
-  const { findRunnable } = await import('../../adapter/inspect.ts');
+  const { findRunnable } = await import('../../user-modules/inspect.ts');
   const files = await Promise.all(words.filter(isModuleName).map((word) => findRunnable(fromCaller(word))));
   const scenarios = files.flatMap((file) => ('scenarios' in file ? file.scenarios : []));
   return scenarios.flatMap(({ params }) => Object.keys(params));

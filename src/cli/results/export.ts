@@ -2,8 +2,8 @@
 
 import { caseTimes } from '../../compare/ci/case-times.ts';
 import { EXPORT_FORMATS, exportTimes } from '../../compare/ci/export-formats.ts';
+import { sideAtOneDistance } from '../../compare/common-distance.ts';
 import { Incomparable } from '../../compare/compare.ts';
-import { sideAtOneDistance } from '../../compare/distances.ts';
 import { printable } from '../../io/text-width.ts';
 import { isControl } from '../../results/caveats/ranking-rule.ts';
 import { SCENARIO_LAB } from '../../results/values/function-views.ts';

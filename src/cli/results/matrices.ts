@@ -1,7 +1,7 @@
 /** `compare` with a CSV file of core-to-core-latency among its arguments: only the latency matrices are compared. */
 
+import { sideAtOneDistance } from '../../compare/common-distance.ts';
 import { Incomparable } from '../../compare/compare.ts';
-import { sideAtOneDistance } from '../../compare/distances.ts';
 import {
   isMatrixFile,
   type Matrix,

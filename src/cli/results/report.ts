@@ -15,7 +15,7 @@ import { shareable } from '../../report/page/shareable.ts';
 import { writeReport } from '../../report/page/write-report.ts';
 import { type ResultFile, readResults } from '../../results/format/read-result.ts';
 import { InvalidResult, readResultFile } from '../../results/format/result-file.ts';
-import { labsAtOneDistance } from '../../results/values/distances.ts';
+import { labsAtOneDistance } from '../../results/values/trials-at-distance.ts';
 import { withTrafficAtDistance } from '../lab/traffic.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import { fromCaller, toCaller } from '../terminal/caller-folder.ts';

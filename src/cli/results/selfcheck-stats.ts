@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { sidesAtCommonDistance } from '../../compare/distances.ts';
+import { sidesAtCommonDistance } from '../../compare/common-distance.ts';
 import { matchSides } from '../../compare/match-cells.ts';
 import { NOISE_MODELS, recordSides } from '../../compare/noise-models.ts';
 import { placesOf, planCosts } from '../../compare/plan-tables.ts';

@@ -8,7 +8,7 @@ import type { RunProgress } from '../../lab/measure/run.ts';
 import { MIN_VISITS } from '../../lab/plan/budget.ts';
 import { durationS, measureSlowdown } from '../../lab/plan/duration.ts';
 import { shareable } from '../../report/page/shareable.ts';
-import { labsAtOneDistance, withAllTrials } from '../../results/values/distances.ts';
+import { labsAtOneDistance, withAllTrials } from '../../results/values/trials-at-distance.ts';
 import { calibratedFloor } from '../lab/calibrated-floor.ts';
 import { runProgress } from '../lab/run-progress.ts';
 import type { Output } from '../terminal/output.ts';

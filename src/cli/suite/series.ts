@@ -9,7 +9,7 @@ import { createRunId } from '../../lab/measure/run-id.ts';
 import { shareable } from '../../report/page/shareable.ts';
 import type { StoredRun } from '../../results/format/schema.ts';
 import type { SuiteResult } from '../../results/format/suite-result.ts';
-import { labsAtOneDistance } from '../../results/values/distances.ts';
+import { labsAtOneDistance } from '../../results/values/trials-at-distance.ts';
 import { printRun, printTooFewRuns } from '../lab/series.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import { toCaller } from '../terminal/caller-folder.ts';

@@ -1,5 +1,5 @@
 /** `npm run suite`: the main labs in one command, with one result file and a summary of the machine. */
-import { labsAtOneDistance } from '../../results/values/distances.ts';
+import { labsAtOneDistance } from '../../results/values/trials-at-distance.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import type { Command } from '../terminal/command.ts';
 import { openFile } from '../terminal/open-file.ts';

@@ -1,10 +1,10 @@
 /** How the times of a machine's runs develop. */
 import { shortDuration } from '../../io/quantity.ts';
 import type { AnyRun, LabResult } from '../../results/format/schema.ts';
-import { differInDistance, reportedRoundTrips } from '../../results/values/distances.ts';
+import { differInDistance, reportedRoundTrips } from '../../results/values/trials-at-distance.ts';
 import { rankedFigure } from '../case-text.ts';
 import { keyOf } from '../cases.ts';
-import { sidesAtCommonDistance } from '../distances.ts';
+import { sidesAtCommonDistance } from '../common-distance.ts';
 import { changedConditions } from '../machine-facts.ts';
 import { sideTitles } from '../names.ts';
 import { differInScenario } from '../other-code.ts';

@@ -12,9 +12,9 @@ import type { Cell, LabResult, Section, SectionPlan } from '../../results/format
 import { virtualRoundTrips } from '../../results/text/distance-text.ts';
 import { type CpuUse, wordedSection } from '../../results/text/thread-wording.ts';
 import type { Ratio } from '../../results/values/compare-cells.ts';
-import { reportedRoundTripNs } from '../../results/values/distances.ts';
 import { reorderedOf, type SeenOutcome } from '../../results/values/outcomes.ts';
 import { resamplingOf } from '../../results/values/resampling.ts';
+import { reportedRoundTripNs } from '../../results/values/trials-at-distance.ts';
 import { type Case, casesOf, cpuUseOf, type Occurrence } from '../cases.ts';
 import { functionSplitter } from '../function-cases.ts';
 import { machineName } from '../machines.ts';

@@ -1,6 +1,6 @@
 /** Holds runs back until the other runs of their machine are read, so that all are merged at one distance between its CPUs. */
 import type { AnyRun, LabResult } from '../../results/format/schema.ts';
-import { atDistance, labsAtOneDistance, reportedRoundTripNs } from '../../results/values/distances.ts';
+import { atDistance, labsAtOneDistance, reportedRoundTripNs } from '../../results/values/trials-at-distance.ts';
 import type { Origin } from './origin.ts';
 import { identitiesAmong, sourceOf } from './same-machine.ts';
 

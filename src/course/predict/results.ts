@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { readResult } from '../../results/format/read-result.ts';
 import { InvalidResult, readResultFile } from '../../results/format/result-file.ts';
 import type { LabResult, StoredRun } from '../../results/format/schema.ts';
-import { atOneDistance } from '../../results/values/distances.ts';
+import { atOneDistance } from '../../results/values/trials-at-distance.ts';
 
 /** Runs have ids that sort by time. */
 const RUN = /^[0-9A-Z]{26}\.json$/;

@@ -8,7 +8,7 @@ import { isMisplaced } from '../../results/caveats/placement-doubts.ts';
 import type { AnyRun, Cell, LabResult } from '../../results/format/schema.ts';
 import type { SeriesTrial } from '../../results/format/series-trial.ts';
 import { countingRuns } from '../../results/values/case-value.ts';
-import { atCommonDistance, reportedRoundTrips, sharesOf } from '../../results/values/distances.ts';
+import { atCommonDistance, reportedRoundTrips, sharesOf } from '../../results/values/trials-at-distance.ts';
 
 /** @param stored - at least one. Cells that an interrupted run has not reached are merged from the others. */
 export function mergeRuns(stored: readonly AnyRun[]): LabResult {

@@ -7,7 +7,7 @@ import { disturbedCases } from '../../results/caveats/disturbance.ts';
 import type { Overview, TableFinding } from '../../results/format/schema.ts';
 import { isSeries } from '../../results/format/series-trial.ts';
 import { paramText, paramValue } from '../../results/text/param-text.ts';
-import { atDistance } from '../../results/values/distances.ts';
+import { atDistance } from '../../results/values/trials-at-distance.ts';
 import { type AtBothDistances, distanceEffects, MIN_TRIALS_FOR_RATIO } from './distance-effects.ts';
 import { Findings, rowWithId } from './findings.ts';
 import type { Entry, Part, TableSpec } from './overview.ts';

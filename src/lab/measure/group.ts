@@ -5,7 +5,7 @@ import type { Plan, PlannedCell } from '../plan/plan.ts';
 import { slicesOf } from '../plan/settings.ts';
 import { isAdapter } from '../subject-predicates.ts';
 import type { Attempt } from './attempt.ts';
-import { isControlled, SliceControls } from './distances.ts';
+import { isControlled, SliceControls } from './blocks-by-distance.ts';
 import type { Jitter } from './jitter.ts';
 import { type MeasuredTrial, sumOfSlices } from './measured.ts';
 import { watchOpenFiles } from './open-files.ts';

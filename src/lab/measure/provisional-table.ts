@@ -11,7 +11,7 @@ import type { TableSpec } from '../conclude/overview.ts';
 import { overviewTables } from '../conclude/overview-tables.ts';
 import { declaredSections } from '../conclude/table-sections.ts';
 import type { Plan, PlannedCell } from '../plan/plan.ts';
-import { isControlled } from './distances.ts';
+import { isControlled } from './blocks-by-distance.ts';
 import { type CellRun, isMeasurable } from './visit.ts';
 
 /** Updates are skipped if they would take more of the run's time. */

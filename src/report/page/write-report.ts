@@ -8,7 +8,7 @@ import { readResults } from '../../results/format/read-result.ts';
 import { InvalidResult, readResultFile } from '../../results/format/result-file.ts';
 import type { AnyRun, LabResult, StoredRun } from '../../results/format/schema.ts';
 import { SUITE_SCHEMA_NAME, type SuiteResult } from '../../results/format/suite-result.ts';
-import { atOneDistance, labsAtOneDistance } from '../../results/values/distances.ts';
+import { atOneDistance, labsAtOneDistance } from '../../results/values/trials-at-distance.ts';
 import { cellValues } from '../../results/values/value.ts';
 import { hasPictures, renderPng } from '../charts/picture.ts';
 import { drawTableSlide } from '../charts/table-slide.ts';

@@ -4,10 +4,10 @@
  */
 
 import { typicalValue } from '../../stats/paired-blocks.ts';
-import { atOneDistance, withAllTrials } from '../values/distances.ts';
 import { functionViews } from '../values/function-views.ts';
 import { betterOf, commonQuantity, speedOfFigure } from '../values/table-values.ts';
 import { isPlausibleNs } from '../values/trial-score.ts';
+import { atOneDistance, withAllTrials } from '../values/trials-at-distance.ts';
 import { cellValues, nsPerOp, valuesByBlock } from '../values/value.ts';
 import type { AnyRun, Cell, OverviewTable, StoredTable, TableColumn, TableValue } from './schema.ts';
 

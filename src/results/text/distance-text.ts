@@ -13,7 +13,7 @@ import {
   isAffectedByDistance,
   reportedRoundTripNs,
   reportedRoundTrips,
-} from '../values/distances.ts';
+} from '../values/trials-at-distance.ts';
 import { cpusOf } from '../values/usable-cpus.ts';
 import { screenFindings } from './finding-text.ts';
 import { isLargeRatio } from './large-ratio.ts';

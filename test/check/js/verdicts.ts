@@ -1,5 +1,5 @@
-import { findModule } from '../../../src/adapter/inspect.ts';
 import { checkTasks, moduleTasks } from '../../../src/check/js/check-module.ts';
+import { findModule } from '../../../src/user-modules/inspect.ts';
 import { moduleFile } from './modules.ts';
 
 /** For the source text of each scenario: its failure, why it is inconclusive, or "ok". */

@@ -3,10 +3,10 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { findAdapter } from '../../../src/adapter/inspect.ts';
 import { stressAdapter } from '../../../src/check/stress/adapter/stress-adapter.ts';
 import type { LabResult } from '../../../src/results/format/schema.ts';
 import { screenFindings } from '../../../src/results/text/finding-text.ts';
+import { findAdapter } from '../../../src/user-modules/inspect.ts';
 import { ALLOWED_CPUS } from '../../allowed-cpus.ts';
 import {
   adapter,

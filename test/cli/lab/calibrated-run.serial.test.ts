@@ -5,7 +5,7 @@ import { shortDuration } from '../../../src/io/quantity.ts';
 import { compilePlan } from '../../../src/lab/measure/compile-plan.ts';
 import { measureLab, type PlannedLab } from '../../../src/lab/measure/measure.ts';
 import { renderReport } from '../../../src/report/page/page.ts';
-import { atOneDistance } from '../../../src/results/values/distances.ts';
+import { atOneDistance } from '../../../src/results/values/trials-at-distance.ts';
 import { planRows } from '../../lab/scenarios/measure-rows.ts';
 
 const COMMAND = ['ringbuf', '--section', 'one-at-a-time', '--subjects', 'spsc-cached', '--backend', 'wasm'];

@@ -4,7 +4,7 @@ import { PROJECT } from '../../../src/kernel/registry.ts';
 import { NO_CONCLUSION } from '../../../src/lab/conclude/concluded.ts';
 import { readResult } from '../../../src/results/format/read-result.ts';
 import type { LabResult } from '../../../src/results/format/schema.ts';
-import { atOneDistance } from '../../../src/results/values/distances.ts';
+import { atOneDistance } from '../../../src/results/values/trials-at-distance.ts';
 
 const path = join(PROJECT, 'test/release/0.1.0/results/ringbuf.json');
 const record: LabResult = atOneDistance(readResult(readFileSync(path)));

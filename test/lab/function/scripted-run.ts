@@ -1,7 +1,7 @@
 import { prepareLab } from '../../../src/lab/function/prepare.ts';
 import type { Probe, Timing, Variant } from '../../../src/lab/function/protocol.ts';
 import { measureLab, planLab } from '../../../src/lab/measure/measure.ts';
-import { atOneDistance } from '../../../src/results/values/distances.ts';
+import { atOneDistance } from '../../../src/results/values/trials-at-distance.ts';
 import { simulatedHost } from '../../../src/simulate/host.ts';
 import { simulatedMachine } from '../../../src/simulate/machine.ts';
 import { PROBE } from './modules.ts';

@@ -1,7 +1,7 @@
 /** How a user's row fails on real threads. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { messageOf } from '../../../src/adapter/thrown.ts';
+import { messageOf } from '../../../src/user-modules/thrown.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { measureRows } from './measure-rows.ts';
 

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { EmptyResults } from '../../../bench/adapters/empty-results.ts';
-import { type FoundScenarios, findRunnable } from '../../../src/adapter/inspect.ts';
-import type { Scenario } from '../../../src/adapter/scenario.ts';
-import { optionsUse } from '../../../src/adapter/setup-options.ts';
-import { inspectScenarios } from '../../../src/adapter/shape.ts';
-import { ignoredKeysOf } from '../../../src/adapter/unknown-keys.ts';
+import { type FoundScenarios, findRunnable } from '../../../src/user-modules/inspect.ts';
+import type { Scenario } from '../../../src/user-modules/scenario.ts';
+import { optionsUse } from '../../../src/user-modules/setup-options.ts';
+import { inspectScenarios } from '../../../src/user-modules/shape.ts';
+import { ignoredKeysOf } from '../../../src/user-modules/unknown-keys.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 
 test.for([

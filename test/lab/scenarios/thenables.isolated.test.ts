@@ -5,7 +5,7 @@ import { callUntil, progress, replaceFunction } from '../../../bench/adapters/ca
 import { EmptyResults } from '../../../bench/adapters/empty-results.ts';
 import { inspectFirstCalls } from '../../../bench/adapters/thenables.ts';
 import { calls } from '../../../bench/adapters/thread-call.ts';
-import { asyncMethods } from '../../../src/adapter/async-methods.ts';
+import { asyncMethods } from '../../../src/user-modules/async-methods.ts';
 
 const THENABLES = [
   '({ then: (resolve) => resolve(2) })',

@@ -3,7 +3,7 @@ import { renderPage } from '../../../src/report/page/page.ts';
 import { renderSummary } from '../../../src/report/page/suite/summary.ts';
 import { readResults } from '../../../src/results/format/read-result.ts';
 import { readResultFile } from '../../../src/results/format/result-file.ts';
-import { labsAtOneDistance } from '../../../src/results/values/distances.ts';
+import { labsAtOneDistance } from '../../../src/results/values/trials-at-distance.ts';
 import { recordedPath } from '../../results/recorded-runs.ts';
 
 const SOURCE = { fileName: 'suite.json', sha256: 'f00d' };

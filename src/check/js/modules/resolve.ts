@@ -2,8 +2,8 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import type { Prepared } from '../../../adapter/prepare.ts';
 import { ownSource } from '../../../io/paths.mjs';
+import type { Prepared } from '../../../user-modules/prepare.ts';
 import { nodeError } from '../node/gaps.ts';
 
 export type Syntax = 'import' | 'require';

@@ -1,7 +1,8 @@
 /** Programs for a condition variable with its lock. Threads wait in a loop, so spurious wake-ups are allowed. */
-import { LOCK } from '../../../adapter/access.ts';
-import { guardOf, type Methods, type Shape } from '../../../adapter/adapter.ts';
+
 import { counted } from '../../../io/counted.ts';
+import { LOCK } from '../../../user-modules/access.ts';
+import { guardOf, type Methods, type Shape } from '../../../user-modules/adapter.ts';
 import { running } from '../running.ts';
 import type { Self } from '../scenario.ts';
 import {

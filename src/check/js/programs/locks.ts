@@ -1,7 +1,8 @@
 /** Programs for locks, semaphores and reader-writer locks. */
-import { type Access, attempt, LOCK, permitsOf, READ, WRITE } from '../../../adapter/access.ts';
-import type { MethodName, Shape } from '../../../adapter/adapter.ts';
+
 import { counted } from '../../../io/counted.ts';
+import { type Access, attempt, LOCK, permitsOf, READ, WRITE } from '../../../user-modules/access.ts';
+import type { MethodName, Shape } from '../../../user-modules/adapter.ts';
 import type { Program } from './program.ts';
 import { sections, slowHolder, trying, twoWaiters, unusualUses, wrongWaiter } from './sections.ts';
 

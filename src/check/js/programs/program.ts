@@ -1,5 +1,5 @@
 /** Test programs for a user's adapter, and what their threads can do. */
-import type { CreateOptions, MethodName, Methods, OpenOptions, OptOut } from '../../../adapter/adapter.ts';
+import type { CreateOptions, MethodName, Methods, OpenOptions, OptOut } from '../../../user-modules/adapter.ts';
 import { MAX_BUFFERS } from '../memory.ts';
 import { perThread, running } from '../running.ts';
 import type { Self } from '../scenario.ts';

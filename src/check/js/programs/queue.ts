@@ -1,6 +1,7 @@
 /** Programs for queues. Producer p pushes 10 (p + 1) + 1, + 2 …, which fit into any element type. */
-import { type Methods, queueMethods, type Shape, wasFull, wrongCount } from '../../../adapter/adapter.ts';
+
 import { counted } from '../../../io/counted.ts';
+import { type Methods, queueMethods, type Shape, wasFull, wrongCount } from '../../../user-modules/adapter.ts';
 import type { Operation } from '../../linearizable/history.ts';
 import { fifo } from '../../linearizable/models/fifo.ts';
 import { linearize } from '../../linearizable/wgl.ts';

@@ -1,7 +1,7 @@
 /** What the programs for locks, semaphores and reader-writer locks share: threads enter critical sections. */
 
-import type { Access } from '../../../adapter/access.ts';
-import { guardOf, type Methods } from '../../../adapter/adapter.ts';
+import type { Access } from '../../../user-modules/access.ts';
+import { guardOf, type Methods } from '../../../user-modules/adapter.ts';
 import { TIMER_PROMISES } from '../node/timers.ts';
 import type { Self } from '../scenario.ts';
 import {

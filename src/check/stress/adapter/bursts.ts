@@ -3,7 +3,10 @@
  * wake-up shows only when no later operation makes up for it.
  */
 
-import { type Access, attempt, LOCK, permitsOf, READ, WRITE } from '../../../adapter/access.ts';
+import { pause } from '../../../atomics/pause.ts';
+import { isThenable } from '../../../library/thenable.ts';
+import type { Random } from '../../../stats/random.ts';
+import { type Access, attempt, LOCK, permitsOf, READ, WRITE } from '../../../user-modules/access.ts';
 import {
   type AdapterKind,
   guardOf,
@@ -13,10 +16,7 @@ import {
   type Shape,
   wasFull,
   wrongCount,
-} from '../../../adapter/adapter.ts';
-import { pause } from '../../../atomics/pause.ts';
-import { isThenable } from '../../../library/thenable.ts';
-import type { Random } from '../../../stats/random.ts';
+} from '../../../user-modules/adapter.ts';
 import { MOST_THREADS } from '../protocol.ts';
 import {
   ADDED,

@@ -1,8 +1,8 @@
 /** The worker threads of the stress rounds of a user's module. */
 import { MessageChannel, type MessagePort, type Worker } from 'node:worker_threads';
-import type { Prepared } from '../../../adapter/prepare.ts';
-import { startThread } from '../../../adapter/start-thread.ts';
-import { thrownText } from '../../../adapter/thrown.ts';
+import type { Prepared } from '../../../user-modules/prepare.ts';
+import { startThread } from '../../../user-modules/start-thread.ts';
+import { thrownText } from '../../../user-modules/thrown.ts';
 import type { Reply, Task } from './worker.ts';
 
 interface Thread {

@@ -1,12 +1,12 @@
 /** A worker thread of the stress rounds of a user's module. It does one task after another until it is terminated. */
 import { type MessagePort, workerData } from 'node:worker_threads';
-import { adapterIn, type CreateOptions, type Methods } from '../../../adapter/adapter.ts';
-import { load } from '../../../adapter/load.ts';
-import type { Prepared } from '../../../adapter/prepare.ts';
-import { thrownText } from '../../../adapter/thrown.ts';
 import { pause } from '../../../atomics/pause.ts';
 import { pinThisThread } from '../../../machine/affinity.ts';
 import { createRandom } from '../../../stats/random.ts';
+import { adapterIn, type CreateOptions, type Methods } from '../../../user-modules/adapter.ts';
+import { load } from '../../../user-modules/load.ts';
+import type { Prepared } from '../../../user-modules/prepare.ts';
+import { thrownText } from '../../../user-modules/thrown.ts';
 import { BURSTS, type Player, Violated } from './bursts.ts';
 import { ARRIVED, busyAt, LAST_MEETING, MAX_BURST, MEETINGS, STOP } from './control.ts';
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Cell } from '../../src/results/format/schema.ts';
 import { caseValue, type Value } from '../../src/results/values/case-value.ts';
 import { ratioTo } from '../../src/results/values/compare-cells.ts';
-import { atDistance } from '../../src/results/values/distances.ts';
+import { atDistance } from '../../src/results/values/trials-at-distance.ts';
 import { distancesOf } from '../../src/stats/distances.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { sampleCell, sampleRecord } from './sample.ts';

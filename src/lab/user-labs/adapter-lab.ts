@@ -1,11 +1,11 @@
 /** The lab that compares a user's own objects with each other, with built-in algorithms and with the library's object. */
 
-import type { MeasuredKind, MethodName } from '../../adapter/adapter.ts';
-import { allowsTwoInstances, type FoundAdapter, findAsyncMethods, refusal } from '../../adapter/inspect.ts';
 import type { AnySubject } from '../../contract.ts';
 import { listed } from '../../io/counted.ts';
 import type { FoundSubject } from '../../kernel/registry.ts';
 import type { Warning } from '../../results/format/schema.ts';
+import type { MeasuredKind, MethodName } from '../../user-modules/adapter.ts';
+import { allowsTwoInstances, type FoundAdapter, findAsyncMethods, refusal } from '../../user-modules/inspect.ts';
 import { CPUS_BUSY } from '../conclude/counts.ts';
 import { starvationFinding } from '../conclude/longest-wait.ts';
 import type { TableSpec } from '../conclude/overview.ts';

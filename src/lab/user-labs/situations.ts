@@ -1,7 +1,7 @@
 /** The sections in which each kind of adapter is measured, and the built-in rows that stand beside it. */
 
-import { type MeasuredKind, type MethodName, queueMethods } from '../../adapter/adapter.ts';
 import type { AnySubject } from '../../contract.ts';
+import { type MeasuredKind, type MethodName, queueMethods } from '../../user-modules/adapter.ts';
 import { type Count, HANDOFFS, SLEEPS } from '../conclude/counts.ts';
 import { atThreads, mostOversubscribed, mostPerCpu } from '../plan/thread-counts.ts';
 import { COSTS_SECTION } from '../plan/timed-waits.ts';

@@ -1,11 +1,11 @@
 /** Finds out before a run why a user's row cannot be measured truthfully. Each message shows the form that works. */
 import { join } from 'node:path';
-import { CREATE_IN_THREAD } from '../../adapter/copies.ts';
-import { ROW_FAULT, SHARING_FAULT } from '../../adapter/thrown.ts';
 import type { Params } from '../../contract.ts';
 import { listed } from '../../io/counted.ts';
 import { PROJECT } from '../../io/paths.mjs';
 import type { FoundScenario, FoundSubject } from '../../kernel/registry.ts';
+import { CREATE_IN_THREAD } from '../../user-modules/copies.ts';
+import { ROW_FAULT, SHARING_FAULT } from '../../user-modules/thrown.ts';
 import { OpenCell } from '../harness/cell.ts';
 import type { OpenedRow, ScenarioRow } from './subjects.ts';
 

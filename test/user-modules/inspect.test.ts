@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findAdapter, findAsyncMethods } from '../../src/adapter/inspect.ts';
+import { findAdapter, findAsyncMethods } from '../../src/user-modules/inspect.ts';
 import { LOCK, moduleFile, planted, SEMAPHORE } from '../check/js/modules.ts';
 
 test.each([

@@ -13,7 +13,7 @@ import {
   labsAtOneDistance,
   reportedRoundTripNs,
   reportedRoundTrips,
-} from '../results/values/distances.ts';
+} from '../results/values/trials-at-distance.ts';
 import { isSameDistance } from '../stats/distances.ts';
 import type { Occurrence } from './cases.ts';
 import type { Side } from './read-sides.ts';

@@ -1,10 +1,10 @@
 /** Reasons why the true rate of a user's row may not answer their question. Each warning names its remedy. */
 
-import { CREATE_IN_THREAD } from '../../adapter/copies.ts';
 import { counted, listed } from '../../io/counted.ts';
 import type { Cell, Trial, Warning } from '../../results/format/schema.ts';
 import { distinctFunctions } from '../../results/values/function-views.ts';
 import { median } from '../../stats/median.ts';
+import { CREATE_IN_THREAD } from '../../user-modules/copies.ts';
 import { emptyFunctionWarnings } from './empty-function.ts';
 import { callsOf, casesOfRow, type MeasuredFunction, measuredFunctions, totalCalls } from './measured-functions.ts';
 import type { OpenedRow, ScenarioRow } from './subjects.ts';

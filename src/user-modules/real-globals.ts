@@ -9,7 +9,7 @@ import { type ModuleHooks, registerHooks } from 'node:module';
 
 /** The running code: a checkout's sources, or the package's dist/. */
 const ROOT = new URL('../..', import.meta.url).href;
-const HARNESS = /^(?:bench\/|src\/(?:adapter|check\/stress|io|kernel|lab|machine)\/|src\/atomics\/[^/]+$)/;
+const HARNESS = /^(?:bench\/|src\/(?:user-modules|check\/stress|io|kernel|lab|machine)\/|src\/atomics\/[^/]+$)/;
 
 /** Mocks replace single functions of these, so they are copied. */
 const copies = { Atomics: copyOf(Atomics), JSON: copyOf(JSON), Math: copyOf(Math), Reflect: copyOf(Reflect) };

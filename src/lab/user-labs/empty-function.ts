@@ -1,8 +1,9 @@
 /** Warns of a function that is as fast as an empty one, because V8 may have removed its work. */
-import type { FunctionShape } from '../../adapter/shape.ts';
+
 import { shortDuration } from '../../io/quantity.ts';
 import { EMPTY_FUNCTION } from '../../results/caveats/scenario-warnings.ts';
 import type { Cell, Trial, Warning } from '../../results/format/schema.ts';
+import type { FunctionShape } from '../../user-modules/shape.ts';
 import { casesOfRow, type MeasuredFunction, totalCalls } from './measured-functions.ts';
 
 /** A row for an export of bench/adapters/empty-functions.ts. */

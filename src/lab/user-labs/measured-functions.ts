@@ -1,8 +1,9 @@
 /** The functions of a user's rows with what their threads did, for the warnings about them. */
-import type { FunctionShape, ScenarioShape } from '../../adapter/shape.ts';
+
 import type { Cell, Trial } from '../../results/format/schema.ts';
 import { distinctFunctions, functionName, runsFunction } from '../../results/values/function-views.ts';
 import { failureOf } from '../../results/values/value.ts';
+import type { FunctionShape, ScenarioShape } from '../../user-modules/shape.ts';
 
 type Thread = Trial['perThread'][number];
 

@@ -3,20 +3,20 @@
 import { createHash } from 'node:crypto';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { MeasuredKind, MethodName, Shape } from '../../adapter/adapter.ts';
-import type { AdapterSource, Connection } from '../../adapter/connection.ts';
-import { type Creator, startCreator } from '../../adapter/creator.ts';
-import type { FoundAdapter, FoundScenarios } from '../../adapter/inspect.ts';
-import { assignPorts, portsAt } from '../../adapter/ports.ts';
-import type { Prepared } from '../../adapter/prepare.ts';
-import type { ScenarioShape } from '../../adapter/shape.ts';
-import { TIME_CALL_ALONE } from '../../adapter/thrown.ts';
 import { LINE_WORDS } from '../../atomics/layout.ts';
 import type { AnySubject, Kind, Params, Peer } from '../../contract.ts';
 import { moduleUrl, PROJECT } from '../../io/paths.mjs';
 import { KINDS } from '../../kernel/kinds.ts';
 import { type FoundScenario, type FoundSubject, subjectAt } from '../../kernel/registry.ts';
 import { sharedRanges } from '../../machine/memory/shared-ranges.ts';
+import type { MeasuredKind, MethodName, Shape } from '../../user-modules/adapter.ts';
+import type { AdapterSource, Connection } from '../../user-modules/connection.ts';
+import { type Creator, startCreator } from '../../user-modules/creator.ts';
+import type { FoundAdapter, FoundScenarios } from '../../user-modules/inspect.ts';
+import { assignPorts, portsAt } from '../../user-modules/ports.ts';
+import type { Prepared } from '../../user-modules/prepare.ts';
+import type { ScenarioShape } from '../../user-modules/shape.ts';
+import { TIME_CALL_ALONE } from '../../user-modules/thrown.ts';
 import { objectsOf } from '../objects.ts';
 import type { EmptyFunction } from './empty-function.ts';
 

@@ -1,11 +1,11 @@
 /** `lab ./file.js`: the lab whose rows are the `{ setup, threads }` exports of a user's files. */
 
-import { startCreator } from '../../adapter/creator.ts';
-import { MAX_PORT_THREADS } from '../../adapter/ports.ts';
 import type { AnySubject, Params } from '../../contract.ts';
 import { listed } from '../../io/counted.ts';
 import type { FoundScenario } from '../../kernel/registry.ts';
 import { functionGroups, functionTitle, SCENARIO_LAB } from '../../results/values/function-views.ts';
+import { startCreator } from '../../user-modules/creator.ts';
+import { MAX_PORT_THREADS } from '../../user-modules/ports.ts';
 import { CPUS_BUSY } from '../conclude/counts.ts';
 import type { TableSpec } from '../conclude/overview.ts';
 import { RATE } from '../conclude/quantities.ts';
