@@ -1,7 +1,7 @@
 /** The section of docs/results.md about `npm run bench:native`. */
 
-import { reconclude } from '../../bench/native/reconclude.ts';
-import { notesOf, ROWS } from '../../bench/native/rows.ts';
+import { reconclude } from '../../bench/programs/native/reconclude.ts';
+import { notesOf, ROWS } from '../../bench/programs/native/rows.ts';
 import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
 import { markdownTable } from '../../src/io/markdown-table.ts';
 import { percent, shortTimes, significant } from '../../src/io/quantity.ts';

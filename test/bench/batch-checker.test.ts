@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { TASKS } from '../../bench/libraries/tasks.ts';
-import { MIN_STEPS, trial } from '../../bench/libraries/trial.ts';
+import { TASKS } from '../../bench/programs/libraries/tasks.ts';
+import { MIN_STEPS, trial } from '../../bench/programs/libraries/trial.ts';
 
 const integers = TASKS.find(({ name }) => name === 'integers')!;
 const ALL = new Int32Array(MIN_STEPS * integers.step).map((_, index) => index);

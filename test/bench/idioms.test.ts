@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isAcceptable } from '../../bench/idioms.ts';
+import { isAcceptable } from '../../bench/programs/idioms.ts';
 
 test.for([
   [125, true],

@@ -1,17 +1,18 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { interleave, pairedRatioText } from '../../bench/interleave.ts';
-import { ALL_TASKS } from '../../bench/libraries/sweeps.ts';
-import { taskTable } from '../../bench/libraries/table.ts';
-import { TASKS } from '../../bench/libraries/tasks.ts';
-import { fileOf, MIN_STEPS, trial } from '../../bench/libraries/trial.ts';
+import { interleave, pairedRatioText } from '../../bench/programs/interleave.ts';
+import { ALL_TASKS } from '../../bench/programs/libraries/sweeps.ts';
+import { taskTable } from '../../bench/programs/libraries/table.ts';
+import { TASKS } from '../../bench/programs/libraries/tasks.ts';
+import { fileOf, MIN_STEPS, trial } from '../../bench/programs/libraries/trial.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { commandOf } from '../cli/lab-process.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 
 const taskOf = (name: string) => TASKS.find((task) => task.name === name)!;
-const sourceOf = (file: string) => JSON.stringify(new URL(`../../bench/libraries/${file}`, import.meta.url).href);
+const sourceOf = (file: string) =>
+  JSON.stringify(new URL(`../../bench/programs/libraries/${file}`, import.meta.url).href);
 
 // In a process of its own: the programs start workers from their TypeScript files.
 test.each(ALL_TASKS)(

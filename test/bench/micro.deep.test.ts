@@ -1,8 +1,8 @@
 import { beforeAll, expect, test } from 'vitest';
-import { MicroLoop } from '../../bench/micro/loop.ts';
-import { measureRow } from '../../bench/micro/measure.ts';
-import { type MicroRow, microRows, needsServer } from '../../bench/micro/rows.ts';
-import { type MeasuredRow, microTable } from '../../bench/micro/table.ts';
+import { MicroLoop } from '../../bench/programs/micro/loop.ts';
+import { measureRow } from '../../bench/programs/micro/measure.ts';
+import { type MicroRow, microRows, needsServer } from '../../bench/programs/micro/rows.ts';
+import { type MeasuredRow, microTable } from '../../bench/programs/micro/table.ts';
 import type { RingSpec, Words } from '../../src/contract.ts';
 import { buildKernels } from '../../src/kernel/build.ts';
 import { discover } from '../../src/kernel/registry.ts';

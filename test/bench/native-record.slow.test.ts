@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { nativeTable } from '../../bench/native/table.ts';
+import { nativeTable } from '../../bench/programs/native/table.ts';
 import { renderNative } from '../../scripts/sync/native-section.ts';
 import { writeWhole } from '../../src/io/write.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';

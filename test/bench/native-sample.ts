@@ -1,9 +1,9 @@
 /** Made-up measurements of `npm run bench:native`: one row, with 3 entries of ours and 3 peers. */
-import { conclude } from '../../bench/native/conclude.ts';
-import type { Entry } from '../../bench/native/entries.ts';
-import { recordRun } from '../../bench/native/record.ts';
-import type { Visit } from '../../bench/native/rounds.ts';
-import { type NativeRow, ROWS } from '../../bench/native/rows.ts';
+import { conclude } from '../../bench/programs/native/conclude.ts';
+import type { Entry } from '../../bench/programs/native/entries.ts';
+import { recordRun } from '../../bench/programs/native/record.ts';
+import type { Visit } from '../../bench/programs/native/rounds.ts';
+import { type NativeRow, ROWS } from '../../bench/programs/native/rows.ts';
 import type { NativeResult } from '../../src/results/format/native-result.ts';
 import { sampleRecord } from '../results/sample.ts';
 

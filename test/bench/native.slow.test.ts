@@ -2,11 +2,11 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { conclude } from '../../bench/native/conclude.ts';
-import { cellsOf, type Entry } from '../../bench/native/entries.ts';
-import { measureRounds } from '../../bench/native/rounds.ts';
-import { ROWS } from '../../bench/native/rows.ts';
-import { nativeTable } from '../../bench/native/table.ts';
+import { conclude } from '../../bench/programs/native/conclude.ts';
+import { cellsOf, type Entry } from '../../bench/programs/native/entries.ts';
+import { measureRounds } from '../../bench/programs/native/rounds.ts';
+import { ROWS } from '../../bench/programs/native/rows.ts';
+import { nativeTable } from '../../bench/programs/native/table.ts';
 import { renderNative } from '../../scripts/sync/native-section.ts';
 import { discover, PROJECT } from '../../src/kernel/registry.ts';
 import { readNativeResult } from '../../src/results/format/native-result.ts';
@@ -71,7 +71,7 @@ test('a note is shown with its row, if it holds for the run, and the docs have t
 });
 
 test('each note is about a subject of its row or one of its C++ peers', () => {
-  const folder = join(PROJECT, 'bench/native');
+  const folder = join(PROJECT, 'bench/programs/native');
   const sources = readdirSync(folder).map((file) => readFileSync(join(folder, file), 'utf8'));
   for (const { subjects, peers, notes = [] } of ROWS)
     for (const { about } of notes)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isRegression, medianCosts } from '../../bench/handles/regressions.ts';
+import { isRegression, medianCosts } from '../../bench/programs/handles/regressions.ts';
 import { createRandom } from '../../src/stats/random.ts';
 
 const OLDER = { timeNs: 100, peakKib: 100 };

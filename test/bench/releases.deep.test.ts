@@ -4,14 +4,14 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { GROUPS, Installation } from '../../bench/handles/installation.ts';
+import { GROUPS, Installation } from '../../bench/programs/handles/installation.ts';
 import { EXIT } from '../../src/cli/terminal/failure.ts';
 import { PROJECT } from '../../src/io/paths.mjs';
 import { TIMEOUT_MS } from '../timeout.ts';
 
 function bench(...args: string[]) {
   const options = { cwd: PROJECT, encoding: 'utf8', timeout: TIMEOUT_MS } as const;
-  return spawnSync(process.execPath, ['bench/handles.ts', ...args], options);
+  return spawnSync(process.execPath, ['bench/programs/handles.ts', ...args], options);
 }
 
 /** Returns the folder of a package whose `channel` has this body. */

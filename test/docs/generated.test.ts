@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ROWS } from '../../bench/native/rows.ts';
+import { ROWS } from '../../bench/programs/native/rows.ts';
 import { PROBES, renderCatalogue } from '../../scripts/sync/catalogue.ts';
 import { replaceBlock, withLabScripts } from '../../scripts/sync/generated.ts';
 import { renderRingExcerpt } from '../../scripts/sync/lab-screen.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { reconclude } from '../../bench/native/reconclude.ts';
-import { ROWS } from '../../bench/native/rows.ts';
+import { reconclude } from '../../bench/programs/native/reconclude.ts';
+import { ROWS } from '../../bench/programs/native/rows.ts';
 import { renderNative } from '../../scripts/sync/native-section.ts';
 import type { NativeResult } from '../../src/results/format/native-result.ts';
 import { sampleNative } from '../bench/native-sample.ts';

@@ -1,0 +1,8 @@
+import { pool } from '../../../../src/library/index.ts';
+import type { Numbers } from './wave.ts';
+
+export default async function map({ numbers, count }: Numbers, take: (results: Float64Array) => void): Promise<void> {
+  const wave = new URL('wave.ts', import.meta.url);
+  await using workers = pool();
+  for (let i = 0; i < count; i++) take(await workers.map(numbers, wave, { into: new Float64Array(numbers.length) }));
+}
