@@ -119,7 +119,7 @@ async function boxAround(
 
 /** Runs an answer that forgets to count the hop, so that the page shows a counterexample. */
 async function failFirstExercise(page: Page): Promise<void> {
-  const [path] = globSync('labs/*/exercises/0.1-*/solution.ts', { cwd: PROJECT }).map((file) => join(PROJECT, file));
+  const [path] = globSync('labs/**/exercises/0.1-*/solution.ts', { cwd: PROJECT }).map((file) => join(PROJECT, file));
   const solution = solvedStub({ path, text: readFileSync(path, 'utf8') }, null);
   await page.goto(`${PAGE_URL}#0.1`);
   await page.locator('.cm-content').press('ControlOrMeta+a');

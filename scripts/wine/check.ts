@@ -7,7 +7,7 @@ import type { Wine } from './wine.ts';
 
 const OUT = 'reports/wine';
 const LINUX_RUN = 'reports/gallery/epyc-kvm-2c/latency.json';
-const EXERCISE = 'labs/nodes/exercises/0.1-pass-it-on';
+const EXERCISE = 'labs/distributed/nodes/exercises/0.1-pass-it-on';
 const PROGRAM = 'producer-consumer.mjs';
 
 /** Runs every step, also after a failure, and prints a line for each. @returns the exit code. */

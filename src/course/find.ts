@@ -32,7 +32,7 @@ export interface Withheld {
 
 /** The folders of all exercises, in the order of the syllabus. */
 export function exerciseFolders(): string[] {
-  return globSync('labs/*/exercises/*/exercise.ts', { cwd: PROJECT })
+  return globSync('labs/**/exercises/*/exercise.ts', { cwd: PROJECT })
     .map((file) => join(PROJECT, dirname(file)))
     .sort((a, b) => basename(a).localeCompare(basename(b), 'en', { numeric: true }));
 }

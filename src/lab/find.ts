@@ -6,7 +6,7 @@ import type { LabSpec } from './spec.ts';
 
 const LABS = join(PROJECT, 'labs');
 
-/** The folder is the list; one without `lab.ts` holds only exercises. */
+/** The folder is the list. Folders without `lab.ts` hold lessons and exercises. */
 export function labNames(): string[] {
   return readdirSync(LABS)
     .filter((name) => existsSync(join(LABS, name, 'lab.ts')))

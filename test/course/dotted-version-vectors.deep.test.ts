@@ -1,10 +1,10 @@
 /** The grader of exercise 4.4 accepts other designs and rejects subtle bugs, and its comparisons show the known results. */
 import { expect, test } from 'vitest';
-import { churn } from '../../labs/clocks/exercises/4.4-dotted-version-vectors/churn.ts';
+import { churn } from '../../labs/distributed/clocks/exercises/4.4-dotted-version-vectors/churn.ts';
 import {
   intervalTreeClock,
   type Stamp,
-} from '../../labs/clocks/exercises/4.4-dotted-version-vectors/interval-tree-clock.ts';
+} from '../../labs/distributed/clocks/exercises/4.4-dotted-version-vectors/interval-tree-clock.ts';
 import { exerciseFolders, exerciseIn } from '../../src/course/find.ts';
 import { lawCurves } from '../../src/course/law-curves.ts';
 import { load } from '../../src/course/load.ts';
@@ -137,8 +137,12 @@ test('interval tree clocks agree with happens-before, and stay small under churn
 });
 
 test('a diagnosis explains how a write replaces one that its client has not read', async () => {
-  const { judgeSiblings } = await import('../../labs/clocks/exercises/4.4-dotted-version-vectors/siblings.ts');
-  const { default: store } = await import('../../labs/clocks/exercises/4.4-dotted-version-vectors/solution.ts');
+  const { judgeSiblings } = await import(
+    '../../labs/distributed/clocks/exercises/4.4-dotted-version-vectors/siblings.ts'
+  );
+  const { default: store } = await import(
+    '../../labs/distributed/clocks/exercises/4.4-dotted-version-vectors/solution.ts'
+  );
   const forgetful: typeof store = {
     ...store,
     put(state, write) {

@@ -1,8 +1,8 @@
 /** Graders leave a node program's timers, messages and state to it. */
 import { expect, test } from 'vitest';
-import link from '../../labs/links/exercises/3.1-reliable-link/solution.ts';
-import type { Program } from '../../labs/nodes/exercises/2.2-who-died/runs.ts';
-import lease from '../../labs/nodes/exercises/2.2-who-died/solution.ts';
+import link from '../../labs/distributed/links/exercises/3.1-reliable-link/solution.ts';
+import type { Program } from '../../labs/distributed/nodes/exercises/2.2-who-died/runs.ts';
+import lease from '../../labs/distributed/nodes/exercises/2.2-who-died/solution.ts';
 import { climb } from '../../src/course/climb.ts';
 import type { Exercise } from '../../src/course/exercise.ts';
 import { CLIENT, Network } from '../../src/net/network.ts';
@@ -11,11 +11,11 @@ import { stepWrapped, wrap } from '../../src/net/wrap.ts';
 import { type Paxos, paxos, roles, withClients } from '../net/paxos.ts';
 
 // After the loader's hooks, which resolve `crosscore/exercise`.
-const { default: paxosExercise } = await import('../../labs/consensus/exercises/11.3-paxos/exercise.ts');
-const { everyOrder } = await import('../../labs/consensus/exercises/11.3-paxos/trials.ts');
-const { default: linkExercise } = await import('../../labs/links/exercises/3.1-reliable-link/exercise.ts');
-const { default: leaseExercise } = await import('../../labs/nodes/exercises/2.2-who-died/exercise.ts');
-const { watch } = await import('../../labs/nodes/exercises/2.2-who-died/runs.ts');
+const { default: paxosExercise } = await import('../../labs/distributed/consensus/exercises/11.3-paxos/exercise.ts');
+const { everyOrder } = await import('../../labs/distributed/consensus/exercises/11.3-paxos/trials.ts');
+const { default: linkExercise } = await import('../../labs/distributed/links/exercises/3.1-reliable-link/exercise.ts');
+const { default: leaseExercise } = await import('../../labs/distributed/nodes/exercises/2.2-who-died/exercise.ts');
+const { watch } = await import('../../labs/distributed/nodes/exercises/2.2-who-died/runs.ts');
 
 async function verdictOn<P>(exercise: Exercise<P>, program: NoInfer<P>): Promise<string> {
   const results = await Array.fromAsync(climb(exercise, { path: 'none.ts', program }, { effort: 'quick' }));

@@ -209,7 +209,9 @@ test.each<[string, Variant, RegExp]>([
   expect(await verdictOf('14.3', variant)).toMatch(verdict);
 });
 
-const found = await exerciseIn(resolve(import.meta.dirname, '../../labs/queues/exercises/14.3-partitioned-log'));
+const found = await exerciseIn(
+  resolve(import.meta.dirname, '../../labs/distributed/queues/exercises/14.3-partitioned-log'),
+);
 const solution = await load(found, found.solution);
 const chart = found.exercise.chart as LawChart;
 const heightsAt = (x: number) =>

@@ -1,16 +1,16 @@
 /** The grader of exercise 10.3 accepts other designs and rejects subtle bugs, and its tables show what the CALM theorem says. */
 import { expect, test } from 'vitest';
-import program from '../../labs/crdt/exercises/10.3-sealed-windows/solution.ts';
+import program from '../../labs/distributed/crdt/exercises/10.3-sealed-windows/solution.ts';
 import type { Failed } from '../../src/course/exercise.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { type Variant, verdictOf } from './variants.ts';
 
 // After the loader's hooks, which resolve `crosscore/exercise`.
-const { default: exercise } = await import('../../labs/crdt/exercises/10.3-sealed-windows/exercise.ts');
-const { harmonic } = await import('../../labs/crdt/exercises/10.3-sealed-windows/measurements.ts');
-const { wrongResult } = await import('../../labs/crdt/exercises/10.3-sealed-windows/checks.ts');
-const { run } = await import('../../labs/crdt/exercises/10.3-sealed-windows/pipeline.ts');
-const { randomStream } = await import('../../labs/crdt/exercises/10.3-sealed-windows/streams.ts');
+const { default: exercise } = await import('../../labs/distributed/crdt/exercises/10.3-sealed-windows/exercise.ts');
+const { harmonic } = await import('../../labs/distributed/crdt/exercises/10.3-sealed-windows/measurements.ts');
+const { wrongResult } = await import('../../labs/distributed/crdt/exercises/10.3-sealed-windows/checks.ts');
+const { run } = await import('../../labs/distributed/crdt/exercises/10.3-sealed-windows/pipeline.ts');
+const { randomStream } = await import('../../labs/distributed/crdt/exercises/10.3-sealed-windows/streams.ts');
 
 /** Each message names its predecessor in the window, and the consumer follows these chains from the seals. */
 const CHAINS = {

@@ -1,15 +1,15 @@
 /** Exercise 7.2: the grader accepts other designs and rejects subtle bugs, and the tables agree with the literature. */
 import { expect, test } from 'vitest';
-import { openHighlyAvailable } from '../../labs/txn/exercises/7.2-snapshot-isolation/highly-available.ts';
-import { LEVELS } from '../../labs/txn/exercises/7.2-snapshot-isolation/levels.ts';
-import solution, { type Database } from '../../labs/txn/exercises/7.2-snapshot-isolation/solution.ts';
+import { openHighlyAvailable } from '../../labs/distributed/txn/exercises/7.2-snapshot-isolation/highly-available.ts';
+import { LEVELS } from '../../labs/distributed/txn/exercises/7.2-snapshot-isolation/levels.ts';
+import solution, { type Database } from '../../labs/distributed/txn/exercises/7.2-snapshot-isolation/solution.ts';
 import { createRandom, type Operation, runStage, worstAnomaly } from '../../src/exercise.ts';
 import { type Variant, verdictOf } from './variants.ts';
 
 // These import 'crosscore/exercise', which resolves only once the course's modules are loaded.
-const { default: exercise } = await import('../../labs/txn/exercises/7.2-snapshot-isolation/exercise.ts');
+const { default: exercise } = await import('../../labs/distributed/txn/exercises/7.2-snapshot-isolation/exercise.ts');
 const { abortPercent, expectedAbortPercent } = await import(
-  '../../labs/txn/exercises/7.2-snapshot-isolation/contention.ts'
+  '../../labs/distributed/txn/exercises/7.2-snapshot-isolation/contention.ts'
 );
 
 const changed = (...replace: [string, string][]): Variant => ({ replace });

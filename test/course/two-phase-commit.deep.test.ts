@@ -1,12 +1,12 @@
 /** The grader of exercise 7.4 accepts other designs and rejects subtle bugs, and its chart and tables show what the papers say. */
 import { expect, test } from 'vitest';
-import program from '../../labs/txn/exercises/7.4-two-phase-commit/solution.ts';
+import program from '../../labs/distributed/txn/exercises/7.4-two-phase-commit/solution.ts';
 import { runStage } from '../../src/course/climb.ts';
 import { type Variant, verdictOf } from './variants.ts';
 
 // After the loader's hooks, which resolve `crosscore/exercise`.
-const { default: exercise } = await import('../../labs/txn/exercises/7.4-two-phase-commit/exercise.ts');
-const { SAGA } = await import('../../labs/txn/exercises/7.4-two-phase-commit/measurements.ts');
+const { default: exercise } = await import('../../labs/distributed/txn/exercises/7.4-two-phase-commit/exercise.ts');
+const { SAGA } = await import('../../labs/distributed/txn/exercises/7.4-two-phase-commit/measurements.ts');
 
 /** No acks: participants in doubt poll on a periodic timer, and the coordinator logs only decisions. */
 const POLLING = {

@@ -29,12 +29,12 @@ const forTeachers = readFileSync(join(labs, 'teachers.md'), 'utf8');
 const sectionOf = (heading: string) => (syllabus + forTeachers).split(`# ${heading}\n`)[1].split('\n#')[0];
 
 test('the syllabus has every lab and every exercise', () => {
-  const handouts = globSync(['*/README.md', '*/exercises/*/README.md'], { cwd: labs }).map(withSlashes);
+  const handouts = globSync(['*/README.md', '**/exercises/*/README.md'], { cwd: labs }).map(withSlashes);
   expect(handouts.length).toBeGreaterThan(20);
   expect(handouts.filter((path) => !syllabus.includes(`](${path})`) && !syllabus.includes(`]: ${path}\n`))).toEqual([]);
 });
 
-const exercises = globSync('*/exercises/*/exercise.ts', { cwd: labs }).map((file) => {
+const exercises = globSync('**/exercises/*/exercise.ts', { cwd: labs }).map((file) => {
   const text = readFileSync(join(labs, file), 'utf8');
   const [, id] = /^ {2}id: '(.+)',$/m.exec(text) ?? [];
   const [, stated] = /^ {2}minutes: (\d+),$/m.exec(text) ?? [];

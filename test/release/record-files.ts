@@ -33,7 +33,7 @@ export function recordCalibration(checkout: string, release: string): void {
 /** Call it before `recordResults`: a prediction is marked by a run that started after it. */
 export function recordWorkspace(checkout: string, release: string): void {
   const workspace = join(checkout, 'workspace');
-  for (const path of filesIn(checkout, 'labs/*/exercises/*/solution.ts')) {
+  for (const path of filesIn(checkout, 'labs/**/exercises/*/solution.ts')) {
     const name = basename(dirname(path));
     const [id] = name.split('-');
     npmRun(checkout, `exercise ${id} --start`);
@@ -81,7 +81,7 @@ export async function recordCoursePage(checkout: string, release: string): Promi
 /** Solves exercise 0.1, gets a part of 4.2 right and takes a hint for it, and answers its questions and a lab's. */
 async function workOnPage(page: Page): Promise<void> {
   const solutionOf = (id: string): string => {
-    const [path] = filesIn(PROJECT, `labs/*/exercises/${id}-*/solution.ts`);
+    const [path] = filesIn(PROJECT, `labs/**/exercises/${id}-*/solution.ts`);
     return solvedStub({ path, text: readFileSync(path, 'utf8') }, null);
   };
   await goTo(page, '0.1');

@@ -8,7 +8,7 @@ import { exerciseOf } from '../variants.ts';
 
 const EXERCISES = await Promise.all(['0.1', '6.1', '3.1'].map(exerciseOf));
 const HANDOUT = 'handouts/0.1-pass-it-on.md';
-const IN_CHECKOUT = 'labs/nodes/exercises/0.1-pass-it-on/README.md';
+const IN_CHECKOUT = 'labs/distributed/nodes/exercises/0.1-pass-it-on/README.md';
 const HANDED_OUT = {
   template: Object.fromEntries(
     [...starterFiles(EXERCISES.slice(0, 2), 'git+file:///crosscore')].map(([path, text]) => [path, String(text)]),

@@ -137,7 +137,7 @@ test('with several exercises, a file without the name of one is not guessed at',
 
 test('a reference solution in a checkout or a starter repository is not the work of the student', async () => {
   const tree = {
-    'ada/labs/links/exercises/3.1-reliable-link/solution.ts': A,
+    'ada/labs/distributed/links/exercises/3.1-reliable-link/solution.ts': A,
     'bob/exercises/3.1-reliable-link/solution.ts': A,
     'bob/exercises/3.1-reliable-link/exercise.ts': B,
     'bob/vendor/crosscore.tgz': '',

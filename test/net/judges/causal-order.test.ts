@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import vectorClock, { type Stamp } from '../../../labs/clocks/exercises/4.3-vector-clocks/solution.ts';
+import vectorClock, { type Stamp } from '../../../labs/distributed/clocks/exercises/4.3-vector-clocks/solution.ts';
 import { type LogicalClock, stamped, type WrongOrder, wrongOrder } from '../../../src/net/judges/causal-order.ts';
 import { uniform } from '../../../src/net/latency.ts';
 import { Network, type NetworkOptions } from '../../../src/net/network.ts';

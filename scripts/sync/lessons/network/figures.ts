@@ -1,5 +1,5 @@
 /** The figures of the lessons on networks, by the name of their file. */
-import type { Message as PaxosMessage } from '../../../../labs/consensus/exercises/11.3-paxos/solution.ts';
+import type { Message as PaxosMessage } from '../../../../labs/distributed/consensus/exercises/11.3-paxos/solution.ts';
 import type * as election from '../../../../labs/lessons/programs/election.ts';
 import type * as files from '../../../../labs/lessons/programs/files.ts';
 import * as payment from '../../../../labs/lessons/programs/payment.ts';

@@ -1,5 +1,7 @@
 /** The runs that the lessons draw. Tests check what the lessons say about them. */
-import paxos, { type Message as PaxosMessage } from '../../../../labs/consensus/exercises/11.3-paxos/solution.ts';
+import paxos, {
+  type Message as PaxosMessage,
+} from '../../../../labs/distributed/consensus/exercises/11.3-paxos/solution.ts';
 import * as election from '../../../../labs/lessons/programs/election.ts';
 import * as files from '../../../../labs/lessons/programs/files.ts';
 import * as lease from '../../../../labs/lessons/programs/lease.ts';
