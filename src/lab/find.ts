@@ -62,7 +62,7 @@ export async function importLabFile<T>(path: string): Promise<T> {
     const [place] = /\/labs\/[^\s:]+\.ts:\d+/.exec(String((cause as Error | null)?.stack)) ?? [];
     const lines = [
       `${path} cannot be loaded: ${cause}${place ? ` (${place.slice(1)})` : ''}`,
-      'Of crosscore, a lab should import only src/lab.ts. See "Adding a lab" in CONTRIBUTING.md.',
+      'Of crosscore, a lab should import only what src/lab.ts exports. See "Adding a lab" in CONTRIBUTING.md, and CHANGELOG.md for names that are gone.',
     ];
     throw new ContractError(lines.join('\n'), { cause });
   });

@@ -48,3 +48,12 @@ test('a lab with a field that nothing reads any more is told what to declare ins
     expect(() => npmRun(checkout, 'lab mine --list')).toThrow(message);
   }
 });
+
+test('a lab that imports a name which src/lab.ts no longer exports is sent to the changelog', () => {
+  const checkout = temporaryFolder();
+  copyProject(checkout);
+  mkdirSync(join(checkout, 'labs/mine'));
+  const lab = "import { fewerCpusThan } from '../../src/lab.ts';\nexport default { lacks: fewerCpusThan(2) };";
+  writeFileSync(join(checkout, 'labs/mine/lab.ts'), lab);
+  expect(() => npmRun(checkout, 'lab mine --list')).toThrow(/'fewerCpusThan'.*what src\/lab\.ts exports.*CHANGELOG\.md/s);
+});

@@ -135,6 +135,17 @@ test.for([
 });
 
 test.for([
+  [100, 'It is the best choice in 2 of the 3 workloads, and the rest had no clear winner.'],
+  [200, 'It is the best choice in 2 of the 3 workloads.'],
+] as const)('a recommendation tells a tie from a loss, with %i ns against 100 in one workload', ([clh, extent]) => {
+  const { lab, record, found, rows } = exactRun({ futex: 100, mcs: 50, clh });
+  const contests = [rows.mcs, rows.mcs, rows.clh].map((row) => speedupOf(record, row, rows.futex)!);
+  expect(contestChoice(found, [], lab, contests)?.sentence).toBe(
+    `Of these algorithms, use mcs in your own program. ${extent}`,
+  );
+});
+
+test.for([
   [6, 50, true],
   [6, 100, true],
   [6, [80, 1.3], false],

@@ -37,7 +37,8 @@ export function contestChoice(
   const spec = lab.overview?.choice;
   const condition = subject.name === spec?.name ? undefined : spec?.conditionOf(subject);
   const recommendation = `Of these algorithms, use ${subjectName(subject.name)} in your own program${condition ? `, but only ${condition}` : ''}.`;
-  const extent = ` It is the best choice in ${wins.length} of the ${contests.length} workloads.`;
+  const rest = wins.length === winners.length ? ', and the rest had no clear winner' : '';
+  const extent = ` It is the best choice in ${wins.length} of the ${contests.length} workloads${rest}.`;
   const table = grids.findIndex((grid) => entriesOf(grid).some(({ row }) => row.cell.id === cell.id));
   const sentence = wins.length < contests.length ? recommendation + extent : recommendation;
   return { sentence, cell: cell.id, code, ...(table >= 0 && { table }) };
