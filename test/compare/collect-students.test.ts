@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { type Collected, collect } from '../../src/compare/collect/collect.ts';
+import { renderCollection } from '../../src/compare/collect/page.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { runOf } from './class.ts';
 import { zipFile } from './zip-file.ts';
@@ -12,6 +13,12 @@ const ID = '01MAJB9PC5R88FAPJ8KXDH037';
 /** All runs are from one machine, and have the same label. */
 function runFile(runId: string): Buffer {
   return Buffer.from(JSON.stringify({ ...SAMPLE, runId }));
+}
+
+function unlabelledRunFile(digit: string, model: string, family = 6): Buffer {
+  const cpu = { ...SAMPLE.machine.cpu, model, family };
+  const machine = { ...SAMPLE.machine, label: null, id: digit.repeat(12), cpu, profile: `${model} ${family}` };
+  return Buffer.from(JSON.stringify({ ...SAMPLE, runId: `run-${digit}`, machine }));
 }
 
 function folderWith(files: Readonly<Record<string, Buffer | string>>): string {
@@ -82,4 +89,22 @@ test('an interrupted collection has no result', async () => {
   };
   await expect(collect([folder], stop.signal, stopAfterFirstRun)).rejects.toMatchObject({ name: 'AbortError' });
   expect(parts).toHaveLength(2);
+});
+
+test.each([
+  ['their CPUs', 'Apple M2', ['anna (Apple M2)', 'anna (Xeon)', 'ben']],
+  ['their files, if the CPUs are equal', 'Xeon', ['anna (home)', 'anna (lab)', 'ben']],
+])("a student's two machines keep the student's name, with %s", async (_, model, names) => {
+  const files = {
+    'anna/home.json': unlabelledRunFile('1', model),
+    'anna/lab.json': unlabelledRunFile('2', 'Xeon'),
+    'ben/lab.json': unlabelledRunFile('3', 'Xeon'),
+  };
+  expect(namesIn(await collectFolder(folderWith(files)))).toEqual(names);
+});
+
+test('two generations of a CPU with one name are told apart on the page', async () => {
+  const files = { 'anna.json': unlabelledRunFile('1', 'EPYC', 25), 'ben.json': unlabelledRunFile('2', 'EPYC', 26) };
+  const page = renderCollection(await collectFolder(folderWith(files)));
+  expect(page).toMatch(/EPYC family 25, 2 CPUs.*EPYC family 26, 2 CPUs/s);
 });

@@ -17,11 +17,10 @@ import { resamplingOf } from '../../results/values/resampling.ts';
 import { reportedRoundTripNs } from '../../results/values/trials-at-distance.ts';
 import { type Case, casesOf, cpuUseOf, type Occurrence } from '../cases.ts';
 import { functionSplitter } from '../function-cases.ts';
-import { machineName } from '../machines.ts';
-import { distinctNames } from '../names.ts';
 import { POWER_LIMITS } from '../power-limits.ts';
 import { type CellFigures, figuresOf } from './figures.ts';
-import { chosenName, type Origin } from './origin.ts';
+import { kindNames, machineNames } from './names.ts';
+import { chosenName, type Origin, type Student } from './origin.ts';
 import { identitiesAmong, type Source, sourceOf } from './same-machine.ts';
 import { SharedCase } from './shared-case.ts';
 import { Timings } from './timings.ts';
@@ -36,6 +35,8 @@ const MAX_RECORDS_PER_LAB = 200;
 
 /** Machines of one profile. */
 export interface Kind {
+  /** Set by `nameMachines`. */
+  name: string;
   readonly machine: LabResult['machine'];
   readonly machines: Set<Machine>;
 }
@@ -45,6 +46,7 @@ export interface Machine {
   name: string;
   /** With the name that its files give it as the label. */
   readonly machine: LabResult['machine'];
+  readonly student: Student | null;
   /** Those with a run that counts. */
   readonly files: Set<string>;
   readonly kind: Kind;
@@ -193,11 +195,9 @@ export class Collection {
       for (const key of keys.slice(1)) this.#merge(key, keys[0]);
     }
     const machines = [...this.machines.values()];
-    const names = distinctNames(
-      machines.map(({ machine }) => machineName(machine)),
-      machines.map(({ files: [path], records }) => ({ path, records })),
-    );
-    for (const [at, machine] of machines.entries()) machine.name = names[at];
+    for (const [at, name] of machineNames(machines).entries()) machines[at].name = name;
+    const kinds = [...this.kinds.values()];
+    for (const [at, name] of kindNames(kinds).entries()) kinds[at].name = name;
   }
 
   #merge(fromKey: string, intoKey: string): void {
@@ -254,6 +254,7 @@ export class Collection {
     const { student } = origin;
     const chosen = student?.name ?? chosenName(origin, record);
     const kind = known(this.kinds, `${machine.profile} ${processorKey(machine.cpu)}`, () => ({
+      name: '',
       machine,
       machines: new Set<Machine>(),
     }));
@@ -265,6 +266,7 @@ export class Collection {
     const create = () => ({
       name: '',
       machine: { ...machine, label },
+      student,
       files: new Set<string>(),
       kind,
       traits: new Map(),

@@ -11,7 +11,7 @@ import { labDistanceNotes, otherDistanceNotes } from '../common-distance.ts';
 import { DIFFERS_MARK } from '../summary.ts';
 import { SHARED_COSTS } from '../words.ts';
 import type { Chart } from './charts.ts';
-import type { Collection, Kind, Machine } from './collection.ts';
+import type { Collection, Machine } from './collection.ts';
 import type { Missing } from './missing.ts';
 import type { Outlier } from './outliers.ts';
 import type { Summary } from './summary.ts';
@@ -31,13 +31,7 @@ export function missingText({ reasons }: Missing): string {
   return [...distinct.slice(0, MAX_REASONS), ...(more > 0 ? [`And ${counted(more, 'more file')}.`] : [])].join(' ');
 }
 
-/** `AMD EPYC, 2 CPUs, virtual (kvm)` */
-export function kindName({ machine: { cpu, topology, os } }: Kind): string {
-  const virtual = os.virt === null ? '' : `, virtual (${os.virt})`;
-  return `${cpu.model ?? cpu.vendor ?? 'unknown processor'}, ${counted(topology.cpus, 'CPU')}${virtual}`;
-}
-
-/** What the figures of a table are, in a sentence. */
+/** What the figures of a chart are, in a sentence. */
 export function quantityText({ baseline, lines }: Pick<Chart, 'baseline' | 'lines'>): string {
   if (baseline !== null) {
     const { subject, backend } = baseline.cell;
