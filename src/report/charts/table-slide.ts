@@ -1,10 +1,21 @@
 /** A slide with a headline and its table, in which the compared values stand out. */
 import { PAPER } from '../../io/html/page-colours.ts';
-import { printable } from '../../io/text-width.ts';
 import type { OverviewTable } from '../../results/format/schema.ts';
 import { barScaleText } from '../../results/values/bar-scale.ts';
 import { barScale, captionWithNotes } from '../../results/values/overview-table.ts';
-import { type Context, drawSlide, font, HEIGHT, WIDTH } from './slide.ts';
+import { type Context, drawSlide } from './slide.ts';
+import {
+  CONTENT_PX,
+  drawFrame,
+  FOOTNOTE,
+  GAP_PX,
+  LINE_HEIGHT,
+  MARGIN_PX,
+  type TextStyle,
+  TITLE,
+  widthOf,
+  write,
+} from './slide-frame.ts';
 import { barKey, type Compared, type TableBar, tableBars } from './table-bars.ts';
 
 export interface TableSlide {
@@ -28,13 +39,6 @@ interface Shading {
 
 type Box = readonly [x: number, y: number, width: number, height: number];
 
-interface TextStyle {
-  readonly sizePx: number;
-  readonly colour: string;
-  readonly weight?: 400 | 600;
-  readonly align?: 'left' | 'center' | 'right';
-}
-
 /** The horizontal layout of a table, in pixels. */
 interface Columns {
   readonly sizePx: number;
@@ -46,9 +50,6 @@ interface Columns {
 }
 
 const { '--ink': INK, '--muted': MUTED, '--wasm': ACCENT, '--axis': GREY, '--rule': RULE } = PAPER;
-const MARGIN_PX = 80;
-const CONTENT_PX = WIDTH - 2 * MARGIN_PX;
-const GAP_PX = 36;
 const HEADS_PX = 48;
 const MAX_ROW_PX = 112;
 const MIN_BAR_PX = 620;
@@ -57,28 +58,14 @@ const MAX_TEXT_PX = 42;
 /** From this shade on, text has the colour of the paper. */
 const FIRST_DARK_SHADE = 5;
 const CELL_GAP_PX = 6;
-const LINE_HEIGHT = 1.25;
 /** The size of heads and details, relative to that of values. */
 const SMALL = 0.75;
-/** The first size at which a headline fits on two lines is used. */
-const HEADLINE_SIZES_PX = [60, 52, 44, 36];
-const CAUSE: TextStyle = { sizePx: 36, colour: MUTED };
-const TITLE: TextStyle = { sizePx: 32, colour: INK, weight: 600 };
-const FOOTNOTE: TextStyle = { sizePx: 24, colour: MUTED };
 
 export function drawTableSlide(slide: TableSlide): Buffer {
   return drawSlide((context) => {
-    const styles = HEADLINE_SIZES_PX.map((sizePx): TextStyle => ({ sizePx, colour: INK, weight: 600 }));
-    const style = styles.find((tried) => wrap(context, slide.headline, tried).length <= 2) ?? styles[styles.length - 1];
-    const headlineEnd = writeLines(context, wrap(context, slide.headline, style), MARGIN_PX - GAP_PX / 2, style);
-    const causeEnd = writeLines(context, wrap(context, slide.cause, CAUSE), headlineEnd + GAP_PX / 2, CAUSE);
-
-    const notes = [`${keyOf(slide)} ${captionWithNotes(slide.table)}`, slide.origin].flatMap((text) =>
-      wrap(context, text, FOOTNOTE),
-    );
-    const notesTop = HEIGHT - GAP_PX - notes.length * LINE_HEIGHT * FOOTNOTE.sizePx;
-    writeLines(context, notes, notesTop, FOOTNOTE);
-    const titleEnd = writeLines(context, [slide.table.title], causeEnd + GAP_PX, TITLE);
+    const { headline, cause, table, origin } = slide;
+    const notes = [`${keyOf(slide)} ${captionWithNotes(table)}`, origin];
+    const { top: titleEnd, bottom: notesTop } = drawFrame(context, { headline, cause, title: table.title, notes });
     const top = titleEnd + (slide.shading?.groups.length ? 2 : 1) * HEADS_PX;
     if (slide.shading === undefined) {
       drawTable(context, slide, top, notesTop - GAP_PX);
@@ -234,45 +221,4 @@ function fitColumns(context: Context, table: OverviewTable, hasBars: boolean, si
     if (hasBars && at === barColumn) x += sparePx;
   }
   return { sizePx, namesPx, ends, sparePx };
-}
-
-function wrap(context: Context, text: string, style: TextStyle): string[] {
-  const lines: string[] = [];
-  // A number stays with its unit.
-  for (const word of text.split(/(?<!\b\d+) /).filter(Boolean)) {
-    const longer = `${lines.at(-1)} ${word}`;
-    if (lines.length > 0 && widthOf(context, longer, style) <= CONTENT_PX) lines[lines.length - 1] = longer;
-    else lines.push(word);
-  }
-  return lines;
-}
-
-/** Returns the lower edge of the last line. */
-function writeLines(context: Context, lines: readonly string[], top: number, style: TextStyle): number {
-  const linePx = LINE_HEIGHT * style.sizePx;
-  for (const [at, line] of lines.entries()) write(context, line, MARGIN_PX, top + (at + 0.5) * linePx, style);
-  return top + lines.length * linePx;
-}
-
-function write(
-  context: Context,
-  text: string,
-  x: number,
-  y: number,
-  style: TextStyle,
-  maxPx: number = CONTENT_PX,
-): void {
-  const { sizePx, weight, colour, align = 'left' } = style;
-  Object.assign(context, {
-    font: font(Math.round(sizePx), weight),
-    fillStyle: colour,
-    textAlign: align,
-    textBaseline: 'middle',
-  });
-  context.fillText(printable(text), x, y, maxPx);
-}
-
-function widthOf(context: Context, text: string, { sizePx, weight }: Pick<TextStyle, 'sizePx' | 'weight'>): number {
-  context.font = font(Math.round(sizePx), weight);
-  return context.measureText(printable(text)).width;
 }
