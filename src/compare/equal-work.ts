@@ -89,5 +89,6 @@ function timeOf(sampled: SampledCase): NonNullable<Speeds['time']> {
   return {
     ops: occurrences.flat()[0].cell.metric.ops ?? 'operations',
     ns: occurrences.map((runs, side) => (runs.length === 0 ? null : meanNs([sampled], side))),
+    cells: occurrences.map((runs) => [...new Set(runs.map(({ cell }) => cell.id))]),
   };
 }

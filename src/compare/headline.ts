@@ -6,21 +6,16 @@ import { basisText } from './mean-words.ts';
 import { outcomesText } from './outcomes.ts';
 import type { LabComparison } from './schema.ts';
 
-/** Returns which machine or version is faster. @param findings - whether the lab's findings hold, which then leads. */
-export function leadSentence(comparison: LabComparison, findings?: string): string {
-  const hasCosts = comparison.keyRows.some(({ kind }) => kind === 'basic');
-  return [findings, (findings === undefined || hasCosts) && answerOf(comparison)].filter(Boolean).join(' ');
-}
-
-function answerOf(comparison: LabComparison): string {
+/** Returns the sentences that say which machine or version is faster, by the key rows or the verdicts. */
+export function speedVerdict(comparison: LabComparison): string[] {
   const { labs, means, keyRows, isSameMachine } = comparison;
-  if (labs.length === 0) return outcomesText(comparison);
+  if (labs.length === 0) return [outcomesText(comparison)];
   // Suites are recorded to compare machines, so their reader may not expect this.
   const isOfSuites = labs.length > 1 && keyRows.some(({ kind }) => kind === 'basic');
-  if (isSameMachine) return (isOfSuites ? 'These runs are of one machine: ' : '') + changeText(comparison);
-  const verdict = verdictSentences(comparison);
-  if (verdict.length === 0) return means.cases === 0 ? NOTHING_IN_COMMON : NO_EQUAL_WORK;
-  return differenceText(comparison) + verdict.join(' ');
+  if (isSameMachine) return [(isOfSuites ? 'These runs are of one machine: ' : '') + changeText(comparison)];
+  const [first, ...others] = verdictSentences(comparison);
+  if (first === undefined) return [means.cases === 0 ? NOTHING_IN_COMMON : NO_EQUAL_WORK];
+  return [differenceText(comparison) + first, ...others];
 }
 
 /** Empty unless the answer has to rest on rows in which more than the machines differ. */

@@ -2,25 +2,26 @@
 
 import type { MachineValues } from '../report/scoreboard/machine-boards.ts';
 import { basicCostsOf } from '../results/values/basic-costs.ts';
+import type { ShownTable } from '../results/values/shown-table.ts';
 import type { Occurrence } from './cases.ts';
 import { type ComparedFinding, findingsTable, findingsVerdict } from './findings.ts';
-import { leadSentence } from './headline.ts';
-import type { MachineTable } from './machine-table.ts';
+import { speedVerdict } from './headline.ts';
 import type { OtherAnswer } from './other-answers.ts';
+import type { Side } from './read-sides.ts';
 import type { KeyRow, LabComparison } from './schema.ts';
+import { speedSentences } from './speed-answer.ts';
+import type { SpeedTable } from './speed-table.ts';
 import { type ShownStrategy, strategyTable } from './strategy-table.ts';
-import { soleWinner, strategyAnswer } from './strategy-words.ts';
+import { nounsFor, soleWinner, strategyAnswer } from './strategy-words.ts';
 import { keyTable, meanTable, shownRows } from './summary.ts';
 
 /** A lab's own screen, with a column for each machine. */
 export interface ComparedLab {
   readonly lab: string;
-  readonly tables: readonly MachineTable[];
+  readonly tables: readonly SpeedTable[];
   readonly workloads: readonly ShownStrategy[];
   /** Its first table on each side, if the lab shades it. */
   readonly shaded: readonly (MachineValues | undefined)[];
-  /** The columns of that table that are no speeds. */
-  readonly otherValues?: MachineTable | undefined;
   readonly findings: readonly ComparedFinding[];
   /** The verdicts that change if a virtual machine's CPUs are at their other distance. */
   readonly otherAnswers: readonly OtherAnswer[];
@@ -31,84 +32,105 @@ export interface ComparedLab {
 }
 
 export interface Layout {
-  readonly answers: readonly string[];
-  readonly tables: readonly (MachineTable | undefined)[];
-  /** The first table of the only lab. If the lab shades it, its best strategies take its place among `tables`. */
-  readonly table: MachineTable | undefined;
-  readonly findings: MachineTable | undefined;
+  /** Which side is faster, at what, and by how much. */
+  readonly speed: readonly string[];
+  /** Whether the best strategy and the lab's findings change. */
+  readonly changes: readonly string[];
+  readonly tables: readonly (ShownTable | undefined)[];
+  /** The table that the slide and the CSV file show, if it is among `tables`. */
+  readonly main: SpeedTable | undefined;
+  /** The first table of the only lab. */
+  readonly table: SpeedTable | undefined;
+  /** Those that `tables` show. */
+  readonly findings: readonly ComparedFinding[];
   readonly keyRows: readonly KeyRow[];
 }
 
-export function layoutOf(comparison: LabComparison, labs: readonly ComparedLab[]): Layout {
-  if (labs.length === 0) return timesLayout(comparison);
+export function layoutOf(comparison: LabComparison, sides: readonly Side[], labs: readonly ComparedLab[]): Layout {
+  if (labs.length === 0) return timesLayout(comparison, sides);
   const isOneLab = labs.length === 1 && comparison.labs.length <= 1;
-  return isOneLab ? oneLabLayout(comparison, labs[0]) : suiteLayout(comparison, labs);
+  return isOneLab ? oneLabLayout(comparison, sides, labs[0]) : suiteLayout(comparison, sides, labs);
 }
 
 /** For the runs of one machine, and for machines that share no table of a lab. */
-function timesLayout(comparison: LabComparison): Layout {
+function timesLayout(comparison: LabComparison, sides: readonly Side[]): Layout {
+  const keyRows = shownRows(comparison);
+  const times = keyTable(comparison, sides);
   return {
-    answers: [leadSentence({ ...comparison, keyRows: shownRows(comparison) })],
-    tables: [keyTable(comparison), meanTable(comparison)],
+    speed: speedVerdict({ ...comparison, keyRows }),
+    changes: [],
+    tables: [times, meanTable(comparison)],
+    main: !comparison.isSameMachine && keyRows.some(({ time }) => time) ? times : undefined,
     table: undefined,
-    findings: undefined,
-    keyRows: shownRows(comparison),
+    findings: [],
+    keyRows,
   };
 }
 
 /** The lab's own table and all its findings come first. */
-function oneLabLayout(comparison: LabComparison, lab: ComparedLab): Layout {
-  const answer = strategyAnswer(lab.workloads, titlesOf(comparison));
+function oneLabLayout(comparison: LabComparison, sides: readonly Side[], lab: ComparedLab): Layout {
+  const { workloads, findings } = lab;
   const [table] = lab.tables;
-  const findings = lab.findings.length > 0 ? findingsTable(lab.findings, comparison) : undefined;
-  const verdict = lab.findings.some(isShared) ? findingsVerdict(lab.findings, comparison) : undefined;
-
   const hasOwnCosts = comparison.keyRows.some(({ kind }) => kind === 'basic');
-  const hasRatios = comparison.sides.length > 2 || table.columns.some(({ side }) => side === null);
-  const isReplaced = hasOwnCosts || (lab.findings.some(isShared) && (hasRatios || !lab.differsInThreads));
-  const rows = rowsWithout(isReplaced ? [lab] : [], comparison);
+  const ofTable = hasOwnCosts
+    ? []
+    : speedSentences(table, workloads.length > 0 ? nounsFor(workloads).many : 'cases', comparison);
+  const rows = rowsWithout(hasOwnCosts || ofTable.length > 0 ? [lab] : [], comparison);
   const hasCost = ({ cell, record }: Occurrence): boolean => basicCostsOf(cell, record).length > 0;
-  const isInTable = hasOwnCosts && rows.length === 1 && table.cases?.some(hasCost);
+  const isInTable = hasOwnCosts && rows.length === 1 && casesIn([table]).some(hasCost);
   const keyRows = isInTable ? [] : rows;
+  const ofRows =
+    ofTable.length > 0 && rows.every(({ verdict }) => verdict !== 'faster')
+      ? []
+      : speedVerdict({ ...comparison, keyRows: rows });
 
-  const leading = answer === null ? [table] : tablesWithWinners(comparison, lab);
+  const answer = strategyAnswer(workloads, titlesOf(comparison));
+  // The answer names a sole winner, whose values are in the lab's own table.
+  const needsWinners = answer !== null && (lab.shaded.length > 0 || soleWinner(workloads) === undefined);
   return {
-    answers: [answer ?? [], leadSentence({ ...comparison, keyRows: rows }, verdict)].flat(),
-    tables: [...leading, findings, keyTable({ ...comparison, keyRows })],
+    speed:
+      ofRows.length > 0 && !table.rows.some(({ lead }) => lead?.verdict === 'faster')
+        ? ofRows
+        : [...ofTable, ...ofRows],
+    changes: [answer ?? [], findings.some(isShared) ? findingsVerdict(findings, comparison) : []].flat(),
+    tables: [
+      table,
+      keyTable({ ...comparison, keyRows }, sides),
+      needsWinners ? strategyTable(workloads, comparison) : undefined,
+      findingsTable(findings, comparison),
+    ],
+    main: table,
     table,
     findings,
     keyRows,
   };
 }
 
-function tablesWithWinners(comparison: LabComparison, lab: ComparedLab): Layout['tables'] {
-  const { workloads, shaded, otherValues } = lab;
-  const [table] = lab.tables;
-  // A shaded table is too wide for several machines.
-  if (shaded.length > 0) return [strategyTable(workloads, comparison), otherValues];
-  // The answer names a sole winner, whose values are in the lab's own table.
-  return soleWinner(workloads) ? [table] : [strategyTable(workloads, comparison), table];
-}
-
 /** Several labs have room only for the workloads that may differ, and for the first finding of each. */
-function suiteLayout(comparison: LabComparison, labs: readonly ComparedLab[]): Layout {
+function suiteLayout(comparison: LabComparison, sides: readonly Side[], labs: readonly ComparedLab[]): Layout {
   const workloads = labs.flatMap(({ lab, workloads }) =>
     workloads.map((own) => ({ ...own, workload: `${lab}: ${own.workload}` })),
   );
-  const answer = strategyAnswer(workloads, titlesOf(comparison));
   const changing = workloads.filter(({ verdict }) => verdict === 'differs' || verdict === 'inconclusive');
-  const stated = labs.flatMap(firstFinding);
-  const findings = stated.length > 0 ? findingsTable(stated, comparison) : undefined;
+  const findings = labs.flatMap(firstFinding);
   const replaced = labs.filter((lab) => lab.findings.some(isShared) && !lab.differsInThreads);
-  const shown = { ...comparison, keyRows: rowsWithout(replaced, comparison) };
-  const verdict = stated.some(isShared) && shown.keyRows.length === 0 ? findingsVerdict(stated, comparison) : undefined;
+  const rows = rowsWithout(replaced, comparison);
+  // Without the basic costs, only the labs' rows can say which machine is faster.
+  const shown = { ...comparison, keyRows: rows.some(({ kind }) => kind === 'basic') ? rows : shownRows(comparison) };
+  const times = keyTable(shown, sides);
   return {
-    answers: [answer ?? [], leadSentence(shown, verdict)].flat(),
-    tables: [strategyTable(changing, comparison), keyTable(shown), findings],
+    speed: speedVerdict(shown),
+    changes: [strategyAnswer(workloads, titlesOf(comparison)) ?? []].flat(),
+    tables: [times, strategyTable(changing, comparison), findingsTable(findings, comparison)],
+    main: shown.keyRows.some(({ time }) => time) ? times : undefined,
     table: undefined,
     findings,
     keyRows: shown.keyRows,
   };
+}
+
+export function casesIn(tables: readonly SpeedTable[]): Occurrence[] {
+  return tables.flatMap(({ rows }) => rows.flatMap(({ runs }) => runs.flat()));
 }
 
 /** Returns the key rows, except those of the labs whose own tables or findings compare the machines. */

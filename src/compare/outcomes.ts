@@ -31,9 +31,9 @@ export function outcomesText({ outcomes, sides }: Pick<LabComparison, 'outcomes'
 }
 
 /** A test's name and each side's share of reorderings; the tests in which one occurred come first. */
-export function outcomeRows({ outcomes }: LabComparison): [name: string, shares: string[]][] {
+export function outcomeRows({ outcomes }: LabComparison): [name: string, shares: (string | null)[]][] {
   const occurred = ({ sides }: ComparedOutcome) => Number(sides.some((side) => side?.times));
   return outcomes
     .toSorted((a, b) => occurred(b) - occurred(a))
-    .map(({ label, backend, sides }) => [`${label}, ${backend}`, sides.map((side) => (side ? shareText(side) : '–'))]);
+    .map(({ label, backend, sides }) => [`${label}, ${backend}`, sides.map((side) => (side ? shareText(side) : null))]);
 }

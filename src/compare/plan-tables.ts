@@ -10,7 +10,7 @@ import { cpuUseOf, exclusionIn, isOversubscribed } from './cases.ts';
 import type { Match, Occurrence } from './match-cells.ts';
 import { isShared } from './match-cells.ts';
 import { costsOf, type Sample, speedupsOf } from './samples.ts';
-import type { Table } from './schema.ts';
+import type { SectionResults } from './schema.ts';
 
 /** A case with its name. */
 export interface Candidate extends Match {
@@ -24,7 +24,7 @@ export interface PlannedRow extends Candidate {
   readonly samples: readonly Sample[];
 }
 
-export interface PlannedTable extends Omit<Table, 'rows'> {
+export interface PlannedTable extends Omit<SectionResults, 'rows'> {
   readonly rows: readonly PlannedRow[];
 }
 
@@ -119,7 +119,7 @@ function planEfficiency(place: Place, isNew: IsNew): PlannedTable[] {
 
 function tableOf(
   { record, section }: Place,
-  quantity: Table['quantity'],
+  quantity: SectionResults['quantity'],
   reference: string | null,
   rows: readonly Candidate[],
   sample: (row: Candidate, side: number) => Sample,

@@ -3,15 +3,15 @@
 import { listed } from '../io/counted.ts';
 import { shortTimes } from '../io/quantity.ts';
 import type { Entry } from '../lab/conclude/overview.ts';
-import { fitsBelowTable } from '../report/terminal/screen-tables.ts';
 import { NOISY_MARK, NOISY_NOTE } from '../results/caveats/noisy-value.ts';
+import { withDetails } from '../results/text/row-label.ts';
 import { BACKEND_NAMES } from '../results/text/series-style.ts';
 import { MAX_TIE_RATIO } from '../results/values/contest.ts';
+import { type ShownTable, type ShownValue, tableFromColumns } from '../results/values/shown-table.ts';
 import { quantityText } from './lab-tables/quantity-words.ts';
-import { type MachineTable, type MachineValue, sideColumns, withThreadHeadings } from './machine-table.ts';
 import type { BestStrategy, LabComparison, Winner } from './schema.ts';
+import { differenceLegend, markedName, sideColumns, withThreadCounts } from './speed-table.ts';
 import { measuredSides, namedTies, nounsFor, tieCountText } from './strategy-words.ts';
-import { differenceLegend, markedName } from './summary.ts';
 
 /** With the lab's values from which it was judged. */
 export type ShownStrategy = BestStrategy & { readonly entries: readonly Entry[] };
@@ -21,21 +21,22 @@ interface Line {
   readonly isFirst: boolean;
   /** The strategies that it names. None: it counts the ties. */
   readonly names: readonly string[];
-  valueOn(winner: Winner): MachineValue;
+  valueOn(winner: Winner): ShownValue | null;
 }
 
 export function strategyTable(
   workloads: readonly ShownStrategy[],
-  { sides, noiseFloor }: LabComparison,
+  comparison: LabComparison,
   heading: string = 'Workload',
-): MachineTable {
+): ShownTable {
   const lines = workloads.flatMap(linesOf);
   const { one } = nounsFor(workloads);
   const [backend, ...otherBackends] = new Set(workloads.map((own) => BACKEND_NAMES[own.backend]));
   const rows = lines.map(({ workload, isFirst }) => {
     const name = workload.workload + (otherBackends.length > 0 ? ` (${BACKEND_NAMES[workload.backend]})` : '');
     const doubt = workload.verdict === 'inconclusive' ? ' (inconclusive)' : '';
-    return { name: isFirst ? markedName(name + doubt, workload) : '' };
+    const counts = workload.sides.map((winner) => winner?.threads);
+    return { name: isFirst ? markedName(withThreadCounts(name, counts) + doubt, workload) : '' };
   });
   // A single asterisk also marks the workloads with different code.
   const unfairMark = workloads.some(({ differs }) => differs) ? '**' : '*';
@@ -45,11 +46,11 @@ export function strategyTable(
     if (marked.length === 0) return { text: tieCountText(line.workload) };
     return { text: marked.length > 1 ? `${listed(marked)} tie` : marked[0] };
   });
-  const values = sideColumns(sides, lines, (line, side) => {
+  const values = sideColumns(comparison, lines, (line, side) => {
     const winner = line.workload.sides[side];
-    return winner ? line.valueOn(winner) : { text: 'no result' };
+    return winner ? line.valueOn(winner) : null;
   });
-  const limit = Number(Math.max(MAX_TIE_RATIO, 1 + noiseFloor.ratio).toFixed(2));
+  const limit = Number(Math.max(MAX_TIE_RATIO, 1 + comparison.noiseFloor.ratio).toFixed(2));
   const notes = [
     lines.some((line) => line.names.some((name) => starves(line, name)))
       ? `${unfairMark} This ${one} is unfair: it can starve a thread.`
@@ -58,16 +59,10 @@ export function strategyTable(
     ...differenceLegend(workloads.map(({ differs }) => differs)),
   ];
   const rule = `Values are the fastest ${one}’s. Those within ${limit}x of it on every machine tie.`;
-  // The marks come first, because a screen has room for only two lines.
-  const hasRoom = fitsBelowTable([...notes, rule]);
-  const title = otherBackends.length > 0 ? heading : `${heading}, in ${backend}`;
-  const quantity = quantityText(workloads.flatMap(({ entries }) => entries)) ?? '';
-  const columns = [
-    { head: `fastest ${one}`, side: null, values: texts, isText: true } as const,
-    ...values.map((column) => ({ ...column, head: quantity })),
-  ];
-  const table = { title, rows, columns, notes: hasRoom ? [...notes, rule] : notes, background: [rule] };
-  return withThreadHeadings(table, (row, side) => lines[row].workload.sides[side]?.threads);
+  const quantity = quantityText(workloads.flatMap(({ entries }) => entries));
+  const details = [quantity ?? [], otherBackends.length > 0 ? [] : `in ${backend}`].flat();
+  const columns = [{ head: `fastest ${one}`, values: texts, isText: true } as const, ...values];
+  return tableFromColumns(withDetails(heading, details), rows, columns, { notes: [...notes.filter(Boolean), rule] });
 }
 
 /** Without a common winner, each machine's fastest strategy has a line, with its value there and its price elsewhere. */
@@ -83,13 +78,16 @@ function linesOf(workload: BestStrategy): Line[] {
   }));
 }
 
-function fastestValue({ fastest }: Winner): MachineValue {
+function fastestValue({ fastest }: Winner): ShownValue {
   return { text: (fastest.isNoisy ? NOISY_MARK : '') + fastest.value };
 }
 
-function priceOf(strategy: string, { ties, wrongChoices }: Winner): MachineValue {
+function priceOf(strategy: string, { ties, wrongChoices }: Winner): ShownValue | null {
   if (ties.includes(strategy)) return { text: 'tie' };
   const wrong = wrongChoices.find(({ name }) => name === strategy);
-  if (!wrong?.slowdown) return { text: 'no result' };
-  return { text: `${wrong.isClear ? '' : 'maybe '}${shortTimes(wrong.slowdown)} slower`, isClear: wrong.isClear };
+  if (!wrong?.slowdown) return null;
+  return {
+    text: `${wrong.isClear ? '' : 'maybe '}${shortTimes(wrong.slowdown)} slower`,
+    tone: wrong.isClear ? undefined : 'quiet',
+  };
 }

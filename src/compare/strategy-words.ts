@@ -82,7 +82,7 @@ export function strategyAnswer(all: readonly BestStrategy[], titles: readonly st
     return `${count} In ${worst.where}${most}, it is ${winners}. ${worst.price}.`;
   }
 
-  const loss = worst?.isClear ? ` ${worst.price} in ${worst.where}.` : '';
+  const loss = (worst?.isClear ? ` ${worst.price} in ${worst.where}.` : '') + lackText(inconclusive, titles);
   if (same.length === 0) return `These runs do not show whether the best strategy differs.${loss}`;
   const sentences = [
     `${agreementText(same, all.length, titles)}.`,
@@ -90,6 +90,25 @@ export function strategyAnswer(all: readonly BestStrategy[], titles: readonly st
     unmatched.length > 0 && `Only one machine measured ${counted(unmatched.length, 'other workload')}.`,
   ];
   return sentences.filter(Boolean).join(' ') + loss;
+}
+
+function lackingSides(workload: BestStrategy, strategy: string): number[] {
+  const lacks = ({ wrongChoices }: Winner): boolean =>
+    wrongChoices.some(({ name, slowdown }) => name === strategy && slowdown === null);
+  return measuredSides(workload)
+    .filter(lacks)
+    .map(({ side }) => side);
+}
+
+/** Names a machine's winner that another machine has not measured. Returns an empty string if there is none. */
+function lackText(workloads: readonly BestStrategy[], titles: readonly string[]): string {
+  for (const workload of workloads)
+    for (const { best, side } of measuredSides(workload)) {
+      const lacking = lackingSides(workload, best);
+      if (lacking.length === 0) continue;
+      return ` ${best}, which is the fastest on ${titles[side]} in “${workload.workload}”, was not measured on ${machinesText(lacking, titles)}.`;
+    }
+  return '';
 }
 
 /** @param total - the number of all workloads. */

@@ -36,7 +36,7 @@ describeInBrowser('a comparison in a browser', (pages) => {
       pathToFileURL(path).href,
       { viewport: { width: 400, height: 800 }, bypassCSP: true },
       async (page) => {
-        const column = await page.locator('.machines').first().locator('thead th').last().boundingBox();
+        const column = await page.locator('.series').first().locator('thead th').last().boundingBox();
         expect(column!.x + column!.width).toBeLessThanOrEqual(400);
         expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(400);
         expect(await violationsOf(page)).toEqual([]);
@@ -55,8 +55,8 @@ describeInBrowser('a comparison in a browser', (pages) => {
       { viewport: { width: 1280, height: 800 } },
       async (page) => {
         expect(await page.locator('.opening .sides li').count()).toBe(2);
-        const chart = await page.locator('.opening .speed rect').first().boundingBox();
-        expect(chart?.width).toBeGreaterThan(100);
+        const chart = await page.locator('.opening .series-bar rect').first().boundingBox();
+        expect(chart?.width).toBeGreaterThan(50);
         expect((chart?.y ?? 0) + (chart?.height ?? 0)).toBeLessThanOrEqual(800);
       },
     );

@@ -48,7 +48,7 @@ async function compare(...machines: (readonly LabResult[])[]) {
 async function shown(sides: readonly Side[]) {
   const { comparison, paragraphs, screen } = await shownComparison(sides);
   // The best strategies come before the sentence on speed.
-  return { ...comparison, headline: paragraphs.at(-1)!, screen: screen(200).join('\n') };
+  return { ...comparison, headline: paragraphs[0], screen: screen(200).join('\n') };
 }
 
 const usual = machine('a');
@@ -131,7 +131,7 @@ describe('the verdict', () => {
     const comparison = await compare(usual, other);
     expect(comparison.headline).not.toContain('atomic');
     expect(comparison.screen).toMatch(
-      /atomic operation \* +a compare-and-swap on a local cache line +6\.\d+ ns +24\.\d ns/,
+      /atomic operation \* +a compare-and-swap on a local cache line +6\.\d+ ns.* 24\.\d ns/,
     );
     expect(comparison.screen).toMatch(
       differs === 'code' ? 'different versions of this algorithm or benchmark.' : `different ${differs}.`,
@@ -217,7 +217,9 @@ describe('one suite of each machine', () => {
 
   test('decides 1.2x in computing, but neither 1.2x in atomic operations nor 2x in handoffs', async () => {
     expect(await clearRows(slower)).toEqual(['basic speedup', 'lab speedup', 'all-cpus speedup']);
-    expect((await compare(usual, slower)).screen).toMatch(/\(95 % CI\).*the confidence intervals assume/s);
+    expect((await compare(usual, slower)).screen).toMatch(
+      /95 % confidence intervals.*the confidence intervals assume/s,
+    );
   });
 
   test.each([{ otherLoadPct: 15 }, { otherLoadPct: null }, { power: 'battery' }, { lowPowerMode: true }])(

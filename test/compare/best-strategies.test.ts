@@ -66,14 +66,14 @@ describe('the verdict', () => {
   test('a tie that one machine breaks is no change, and only the shared tie is named', async () => {
     const shown = await onMachines(ringRun({ ...cached, 'spsc-lamport': 19.8 }), ringRun(cached));
     expect(verdictsOf(shown)).toEqual(['same', 'same']);
-    expect(shown.paragraphs[0]).toMatch(/the same ring wins or ties/);
+    expect(shown.paragraphs[1]).toMatch(/the same ring wins or ties/);
     expect(shown.screen().join('\n')).toMatch(/One item at a time +spsc-cached +50 M\/s +50 M\/s/);
   });
 
   test('a strategy that is the fastest everywhere needs no table', async () => {
     const shown = await onMachines(ringRun(cached), ringRun(cached));
-    expect(shown.paragraphs[0]).toMatch(/^spsc-cached is the fastest in both workloads/);
-    expect(shown.tables[0]).toBe(shown.table);
+    expect(shown.paragraphs[1]).toMatch(/^spsc-cached is the fastest in both workloads/);
+    expect(shown.tables.map(({ title }) => title).join()).not.toContain('Workload');
   });
 
   test.each([
@@ -132,10 +132,10 @@ describe('the verdict', () => {
     const locks = (best: string) =>
       concludedFrom(quickLocks, (name, { threads }) => (name === (threads > 2 ? best : 'tas') ? 50 : 200));
     const shown = await onMachines(...['futex', 'ticket'].map((best) => [ringRun(cached), locks(best)]));
-    expect(shown.lead).toMatch(
+    expect(shown.paragraphs[1]).toMatch(
       /^The best strategy differs in 1 of 4 workloads\. [^.]*locks[^.]*futex on m0, but ticket on m1/,
     );
-    expect(shown.tables[0].rows).toHaveLength(2);
+    expect(shown.tables[1].rows).toHaveLength(2);
     expect(labComparison.parse(shown.comparison).bestStrategies).toHaveLength(4);
   });
 
@@ -145,7 +145,7 @@ describe('the verdict', () => {
     expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(columns);
     expect(lines.join('\n')).toMatch(/^ +spsc-cached +2\.0x slower/m);
     expect(lines.join('\n')).toMatch(/^ +spsc-cached .*50 M\/s$/m);
-    expect(lines.join('\n')).toMatch(/One item.*4\.0x slower$/m);
+    expect(lines.join('\n')).toMatch(/spsc-lamport.*4\.0x slower$/m);
   });
 });
 

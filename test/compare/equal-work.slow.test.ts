@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { readGallery } from '../../src/cli/lab/gallery.ts';
-import { printMachineTable } from '../../src/cli/results/compare-table.ts';
+import { printTable } from '../../src/cli/results/compare-table.ts';
 import { compareSides } from '../../src/compare/compare.ts';
-import { leadSentence } from '../../src/compare/headline.ts';
+import { speedVerdict } from '../../src/compare/headline.ts';
 import { threadsText } from '../../src/compare/mean-words.ts';
 import { ratioBars } from '../../src/compare/page/charts.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
+import type { LabComparison } from '../../src/compare/schema.ts';
 import { keyTable } from '../../src/compare/summary.ts';
 import { SWEPT_NAMES } from '../../src/compare/thread-sweeps.ts';
 import { caveats } from '../../src/compare/words.ts';
@@ -17,6 +18,8 @@ import { recordedRun } from '../results/recorded-runs.ts';
 import { type MachinePlan, runOn, sideOf } from './series.ts';
 
 const compare = (sides: readonly Side[]) => compareSides(sides, { reference: null, isSameMachine: false });
+
+const leadSentence = (comparison: LabComparison) => speedVerdict(comparison).join(' ');
 
 /** Returns each stored mean of a swept workload as one line. */
 function tableOf(sides: readonly Side[]): string[] {
@@ -117,21 +120,17 @@ describe('a row of one case', () => {
 
   test('shows both times, and their quotient as printed, also in the headline', () => {
     const comparison = compare(sides);
-    const { rows, columns } = keyTable(comparison);
+    const { rows } = keyTable(comparison, sides);
     expect(rows[0].name).toContain('per acquisition');
-    expect(columns.map(({ values }) => values[0].text).join()).toMatch(/^32\.1 ns,68\.9 ns,2\.1x /);
+    expect(rows[0].values).toEqual(['32.1 ns', '68.9 ns', '2.1x']);
     expect(leadSentence(comparison)).toContain('a is 2.1x as fast as b');
     expect(comparison.equalWork[0].speed[0]?.estimate).toBeCloseTo(68.94 / 32.06, 6);
   });
 
   test.each([80, 60, 40])('keeps its times at %i columns', (columns) => {
     const lines: string[] = [];
-    printMachineTable(
-      { columns, colour: false, line: (text = '') => lines.push(text) },
-      keyTable(compare(sides)),
-      compare(sides),
-    );
-    expect(lines.join('\n')).toMatch(/32\.1 ns.*68\.9 ns.*a 2\.1x/is);
+    printTable({ columns, colour: false, line: (text = '') => lines.push(text) }, keyTable(compare(sides), sides));
+    expect(lines.join('\n')).toMatch(/32\.1 ns.*68\.9 ns.*2\.1x/is);
     expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(columns);
   });
 });
@@ -149,12 +148,13 @@ describe('the recommended algorithm', () => {
   const slowAdvised = (cell: Cell) => (cell.subject === advised.subject ? 3 : 1);
 
   test('leads the comparison of a lab, and is the same on both sides in every row', () => {
-    const comparison = compare([sideOf([copyOf(rings, 'a')]), sideOf([copyOf(rings, 'b', slowAdvised)])]);
+    const sides = [sideOf([copyOf(rings, 'a')]), sideOf([copyOf(rings, 'b', slowAdvised)])];
+    const comparison = compare(sides);
     expect(leadSentence(comparison)).toContain(
       `With ${advised.subject} and 2 threads, a is 3.0x as fast as b (assumed 95 % CI`,
     );
     expect(
-      keyTable(comparison)
+      keyTable(comparison, sides)
         .rows.map(({ name }) => name)
         .join(),
     ).not.toContain('vs.');

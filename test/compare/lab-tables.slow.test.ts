@@ -1,8 +1,10 @@
 /** Every lab's tables can be joined, whatever the machines. */
+
 import { expect, test } from 'vitest';
 import { findingSummary } from '../../src/compare/findings.ts';
 import { referenceSide } from '../../src/compare/reference-runs.ts';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
+import type { Figure } from '../../src/results/format/schema.ts';
 import { screenFindings } from '../../src/results/text/finding-text.ts';
 import { BACKEND_NAMES } from '../../src/results/text/series-style.ts';
 import { RECORDED_LABS, recordedRun } from '../results/recorded-runs.ts';
@@ -13,11 +15,11 @@ test.each(RECORDED_LABS)('%s has the values and factors of its own screen, besid
   const run = await reconcluded(referenceSide('xeon-kvm-2c', new Set([lab]))!.runs[0].record);
   const shown = await onMachines(run, recordedRun(lab));
   const [{ tables, findings }] = shown.labs;
-  const texts = tables.flatMap(({ columns }) =>
-    columns.filter(({ side }) => side === 0).flatMap(({ values }) => values),
-  );
-  const own = run.overview!.tables[0].rows.flatMap(({ values }) => values).filter((text) => text !== '–');
-  expect(texts.map(({ text }) => text)).toEqual(expect.arrayContaining(own));
+  const estimates = (figures: readonly (Figure | null)[]) =>
+    figures.flatMap((figure) => figure?.estimate.toPrecision(6) ?? []);
+  const joined = tables.flatMap(({ rows }) => rows.map(({ figures }) => figures[0]));
+  const own = run.overview!.tables[0].rows.flatMap(({ figures }) => figures);
+  expect(estimates(joined)).toEqual(expect.arrayContaining(estimates(own)));
   const size = (ratio = Number.NaN) => Math.abs(Math.log(ratio)).toFixed(6);
   expect(findings.map(({ factors }) => size(factors[0]?.estimate))).toEqual(
     expect.arrayContaining(screenFindings(run.overview).map(({ figure }) => size(figure.estimate))),
@@ -35,5 +37,5 @@ test.each([
   const [answer] = shown.labs[0].findings;
   expect(answer.factors[0]?.backend).toBe(backend);
   expect(findingSummary(answer, ['m0', 'm1'])).toMatch(end);
-  expect(shown.findings?.title).toContain(BACKEND_NAMES[answer.factors[0]!.backend]);
+  expect(shown.conclusions.title).toContain(BACKEND_NAMES[answer.factors[0]!.backend]);
 });

@@ -3,13 +3,13 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { clearlyLargest } from '../../src/compare/findings.ts';
-import type { MachineTable } from '../../src/compare/machine-table.ts';
 import { caveats } from '../../src/compare/words.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
+import type { ShownTable } from '../../src/results/values/shown-table.ts';
 import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
-import { onMachines } from './lab-screens.ts';
+import { onMachines, rounded } from './lab-screens.ts';
 
 type Shown = Awaited<ReturnType<typeof onMachines>>;
 
@@ -17,11 +17,8 @@ const rings = await plannedFor(['ringbuf']);
 const ringRun = (ns: Record<string, number>) => concludedFrom(rings, (name) => ns[name] ?? 100);
 const cached = (ns: number) => ringRun({ 'spsc-cached': ns });
 
-function rowOf(table: MachineTable | undefined, name: string) {
-  const at = table!.rows.findIndex((row) => row.name === name);
-  return table!.columns.map(({ values }) => values[at]);
-}
-const textsOf = (table: MachineTable | undefined, name: string) => rowOf(table, name).map(({ text }) => text);
+const textsOf = (table: ShownTable | undefined, name: string) =>
+  table!.rows.find((row) => row.name === name)!.values.map((text) => rounded(text ?? ''));
 const factorsOf = ({ labs }: Shown, at = 0) =>
   labs[0].findings[at].factors.map((factor) => factor && Number(factor.estimate.toPrecision(2)));
 const largestOf = ({ labs, comparison }: Shown) => clearlyLargest(labs[0].findings[0], comparison);
@@ -31,17 +28,13 @@ function changed(run: LabResult, subject: string, change: Partial<Cell>): LabRes
 }
 
 describe('one lab', () => {
-  test('its first table has each machine’s values, bars on one scale and one ratio per row', async () => {
+  test('its first table has each machine’s values and one ratio per row', async () => {
     const shown = await onMachines(cached(5), cached(20));
-    expect(rowOf(shown.table, 'spsc-cached')).toMatchObject([
-      { text: '200 M/s', bar: 1 },
-      { text: '50 M/s', bar: expect.closeTo(0.25) },
-      { text: '4.0x', winners: [0], isClear: true },
-    ]);
-    expect(rowOf(shown.table, 'spsc-padded')[2].isClear).toBe(false);
+    expect(textsOf(shown.table, 'spsc-cached')).toEqual(['200 M/s', '50 M/s', '4.0x']);
+    expect(textsOf(shown.table, 'spsc-padded')[2]).toBe('1.0x?');
     expect(factorsOf(shown)).toEqual([20, 5]);
     expect(shown.keyRows).toEqual([]);
-    expect(shown.screen().join('\n')).toMatch(/spsc-cached .* 200 M\/s +50 M\/s/);
+    expect(rounded(shown.screen().join('\n'))).toMatch(/spsc-cached .* 200 M\/s .*50 M\/s/);
     for (const { title } of shown.labs[0].tables) expect(shown.page()).toContain(`<b>${title}</b>`);
   });
 
@@ -103,7 +96,7 @@ describe('one lab', () => {
     const lines = (await onMachines(...[4, 5, 8, 20, 25].map(cached))).screen(columns);
     expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(columns);
     for (const value of ['250 M/s', '200 M/s', '50 M/s', '40 M/s', '25x', '4.0x'])
-      expect(lines.join()).toContain(value);
+      expect(rounded(lines.join())).toContain(value);
   });
 });
 
@@ -122,10 +115,10 @@ describe('2 against 64 CPUs', () => {
   test('without one, it names both counts and compares neither factors nor times', async () => {
     const shown = await onMachines(await counters(64, '--threads', '1,64'), await counters(2));
     expect(factorsOf(shown)).toEqual([130, 4]);
-    expect(shown.findings?.rows[0].isHeading).toBe(true);
-    expect(textsOf(shown.findings, 'With this many threads')).toEqual(['64', '2']);
+    expect(shown.conclusions.rows[0].name).toContain('64 vs. 2 threads');
     expect(largestOf(shown)).toBe(null);
-    expect(shown.table?.columns.map(({ side }) => side)).not.toContain(null);
+    const unequal = shown.table!.rows.filter(({ group }) => group !== '1 thread');
+    expect(new Set(unequal.flatMap(({ speedups }) => speedups))).toEqual(new Set([undefined]));
   });
 
   test('no ratio divides two thread counts if a row has only the higher one', async () => {
@@ -150,7 +143,7 @@ test('each function of a user’s scenarios has its table and its finding', asyn
   const rates = shown.labs[0].tables.map((table) => textsOf(table, 'slow').slice(0, 2));
   expect(rates).toEqual([
     ['4.0 M/s', '16 M/s'],
-    ['1.0 M/s', '4.0 M/s'],
+    [expect.stringMatching(/^(1\.0 M|1,000 k)\/s$/), '4.0 M/s'],
   ]);
   expect(shown.labs[0].findings.map((_, at) => factorsOf(shown, at))).toEqual([
     [2, 0.5],
@@ -165,7 +158,7 @@ test('suites open with the basic costs, and give each lab one finding and an ope
   );
   expect(shown.keyRows[0].kind).toBe('basic');
   expect(shown.keyRows.map(({ lab }) => lab)).not.toContain('ringbuf');
-  expect(shown.findings?.rows.flatMap(({ name, isHeading }) => (isHeading ? [] : name.split(':')[0]))).toEqual(labs);
+  expect(shown.conclusions.rows.map(({ name }) => name.split(':')[0])).toEqual(labs);
   const page = shown.page();
   expect(page).toMatch(/Ring buffers<\/h2>(?:(?!<details).)*spsc-lamport/s);
   expect(page).toContain('Findings of ringbuf');

@@ -6,12 +6,13 @@ import { printComparison } from '../../src/cli/results/compare-print.ts';
 import { answerFor } from '../../src/compare/answer.ts';
 import { renderMarkdown } from '../../src/compare/ci/markdown.ts';
 import { gateOf } from '../../src/compare/compare.ts';
-import { leadSentence } from '../../src/compare/headline.ts';
+import { speedVerdict } from '../../src/compare/headline.ts';
+import { leadIn } from '../../src/compare/mean-words.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
-import type { LabComparison } from '../../src/compare/schema.ts';
 import { keyTable } from '../../src/compare/summary.ts';
 import { costRows } from '../../src/compare/words.ts';
+import { shortTimes } from '../../src/io/quantity.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { recordedRun, withSteadyControl } from '../results/recorded-runs.ts';
@@ -31,31 +32,37 @@ async function printed(sides: readonly Side[]): Promise<string> {
 }
 
 /** By the names of the sides, so that their order does not show. */
-function answersOf(comparison: LabComparison): unknown {
+async function answersOf(sides: readonly Side[]): Promise<unknown> {
+  const comparison = await compare(sides);
   const bySide = (values: readonly unknown[]) =>
     Object.fromEntries(comparison.sides.map(({ title }, at) => [title, values[at]]));
-  const { rows, columns } = keyTable(comparison);
+  const { rows } = keyTable(comparison, sides);
   return {
-    summary: rows.map(({ name }, at) => {
-      const texts = columns.map(({ values }) => values[at].text);
-      return [name.replace(/\d+( vs\. \d+)+/, ''), bySide(texts), texts.slice(comparison.sides.length)];
-    }),
+    summary: rows.map(({ name, values, speedups }) => [
+      name.replace(/\d+( vs\. \d+)+/, ''),
+      bySide(values),
+      speedups.flatMap((speedup) => (speedup ? Math.abs(Math.log(speedup.estimate)).toFixed(6) : [])).sort(),
+    ]),
     conclusions: comparison.conclusions.length,
   };
 }
 
 async function expectConsistent(sides: readonly Side[]) {
-  const comparison = await compare(sides);
-  expect(answersOf(await compare([...sides.slice(1), sides[0]]))).toEqual(answersOf(comparison));
-  // Only two machines have a column of ratios.
+  expect(await answersOf([...sides.slice(1), sides[0]])).toEqual(await answersOf(sides));
+  // With more machines, a sentence may compare two of which neither is the table's reference.
   if (sides.length > 2) return;
-  const { rows, columns } = keyTable(comparison);
-  const cells = columns
-    .at(-1)!
-    .values.filter((_, at) => !rows[at].isHeading)
-    .map(({ text }) => text.split(/[? ]/)[0]);
+  const comparison = await compare(sides);
+  const cells = keyTable(comparison, sides).rows.flatMap(({ lead }) =>
+    lead ? shortTimes(leadIn(lead, comparison).estimate) : [],
+  );
   expect(cells.length).toBeGreaterThan(0);
-  expect(cells).toEqual(expect.arrayContaining(leadSentence(comparison).match(/[\d.,]+x\b/g) ?? []));
+  expect(cells).toEqual(
+    expect.arrayContaining(
+      speedVerdict(comparison)
+        .join()
+        .match(/[\d.,]+x\b/g) ?? [],
+    ),
+  );
 }
 
 describe('the order of the sides changes no answer, and the summary has the headline’s ratio', () => {
@@ -172,6 +179,8 @@ describe('two labs', () => {
   test('headline, bars and cases give the ratio in the same direction', async () => {
     const bars = renderComparison(await answerFor(sides)).matchAll(/<rect width="([\d.]+)%/g);
     expect([...bars].map(([, width]) => Number(width))).toEqual([25, 100, 25, 100]);
-    expect(await printed(sides)).toMatch(/m0 is 4\.0x as fast as m1.*100 ns +400 ns +m0 4\.0x.* m0 4\.0x/s);
+    expect(await printed(sides)).toMatch(
+      /m0 is 4\.0x as fast as m1.*m0’s speedup.*100 ns \S+ +400 ns \S+ +4\.0x.*m0’s speedup.* 4\.0x/s,
+    );
   });
 });

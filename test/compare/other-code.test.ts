@@ -54,7 +54,7 @@ describe('compare', () => {
     const runs = [run('a'), run('b', ['mcs'])];
     const answer = await answerFor(runs.map((own) => sideOf([own])));
     const { comparison } = answer;
-    expect(renderMarkdown(answer)).toMatch(/mcs.*\* \|.* a 4\.0x/);
+    expect(renderMarkdown(answer)).toMatch(/mcs.*\* \|.* 4\.0x/);
     expect(comparison.conclusions).toEqual([]);
   });
 

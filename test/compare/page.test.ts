@@ -89,7 +89,7 @@ test('the page opens with one chart by thread count, and folds the cases', async
     ['Contending, 8 CPUs', 2, 4, 8],
     ['Contending, 32 CPUs', 2, 4, 8, 16, 32],
   ]);
-  expect(page.slice(0, page.indexOf('<details')).match(/<figure/g)).toHaveLength(1);
+  expect(page.slice(0, page.indexOf('<details')).match(/<canvas/g)).toHaveLength(1);
 });
 
 test('with several labs, each has the same weight, and its cases in the page’s one fold', async () => {
@@ -154,8 +154,8 @@ test.each([40, 80])(
     );
     expect(lines.filter((line) => textWidth(line) > columns)).toEqual([]);
     expect(lines.filter((line) => line.includes('…'))).toEqual([]);
-    expect(lines.slice(0, 40).join(' ')).toMatch(
-      /laptop.*server.*1\.4x.*1 thread.*Fastest.*laptop +ticket.*server +mcs/,
+    expect(lines.slice(0, 50).join(' ')).toMatch(
+      /laptop.*server.*1\.4x.*benchmarks.*Fastest.*laptop +ticket.*server +mcs/,
     );
   },
 );

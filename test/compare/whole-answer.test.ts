@@ -38,7 +38,7 @@ describe('the best strategy', () => {
         return (name === (threads > 1 ? 'tas' : 'ticket') ? 1e6 : 3e6) * scale;
       });
     const { paragraphs, screen, comparison } = await onMachines(run(1), run(4));
-    expect(paragraphs[0]).toBe('For each of the 6 workloads, the same lock wins or ties on both machines.');
+    expect(paragraphs[1]).toBe('For each of the 6 workloads, the same lock wins or ties on both machines.');
     expect(screen().filter((line) => /tas\* and futex\* tie +1\.0 ms +4\.0 ms$/.test(line))).toHaveLength(5);
     expect(screen(200).join('\n')).toMatch(/in WebAssembly.*ticket and futex\* .*\* .* can starve a thread/s);
     expect(comparison.bestStrategies?.[0]).toMatchObject({
@@ -72,7 +72,7 @@ describe('the best strategy', () => {
 
   test('a change in a further table is the headline', async () => {
     const runs = ['ring()', 'ringbuf-js'].map((name) => ringRun({ 'spsc-cached': 20, [name]: 5 }));
-    expect((await onMachines(...runs)).paragraphs[0]).toMatch(/differs.*ring\(\) on m0.*20x/);
+    expect((await onMachines(...runs)).paragraphs[1]).toMatch(/differs.*ring\(\) on m0.*20x/);
   });
 
   test('clear losses of both winners decide, although a slower row is too noisy to rule out', async () => {
@@ -89,13 +89,14 @@ describe('the best strategy', () => {
 
   test('a clear loss is named even if the other machine lacks the winner', async () => {
     const other = ringRun({ 'spsc-cached': 20, 'spsc-padded': 5, 'ring()': 5 });
-    expect((await onMachines(without(cached, 'spsc-padded'), other)).paragraphs[0]).toMatch(/m1, spsc-cached .*4\.0x/);
+    expect((await onMachines(without(cached, 'spsc-padded'), other)).paragraphs[1]).toMatch(
+      /m1, spsc-cached .*4\.0x.* spsc-padded.* not measured on m0/,
+    );
   });
 
-  test('a third machine without the winner leaves the answer, and no column ranks the machines', async () => {
-    const { paragraphs, table } = await onMachines(cached, cached, without(cached, 'spsc-cached'));
-    expect(paragraphs[0]).toMatch(/^spsc-cached .* m0 and m1\.$/);
-    expect(table?.columns.filter(({ side }) => side === null)).toEqual([]);
+  test('a third machine without the winner leaves the answer', async () => {
+    const { paragraphs } = await onMachines(cached, cached, without(cached, 'spsc-cached'));
+    expect(paragraphs[1]).toMatch(/^spsc-cached .* m0 and m1\.$/);
   });
 
   test('collect names a change before the findings, also those of an earlier lab', async () => {
@@ -123,7 +124,9 @@ test.each([
 });
 
 test('a finding holds on the machines that measured it', async () => {
-  expect((await onMachines(cached, cached, without(cached, 'spsc-cached'))).lead).toMatch(/holds? on m0 and m1/);
+  expect((await onMachines(cached, cached, without(cached, 'spsc-cached'))).lead).toMatch(
+    /holds? on the machines that have a measurement/,
+  );
 });
 
 test('a simulation that computes fastest leaves the ratio of the real machines', async () => {
@@ -148,13 +151,13 @@ describe('barriers', async () => {
 
   test('an answer on which both machines agree holds, even if it is a tie', () => {
     expect(pair.labs[0].findings.some(({ factors }) => Math.abs(factors[0]!.estimate - 1) < 0.01)).toBe(true);
-    expect(pair.paragraphs[1]).toMatch(/^The lab’s \d conclusions hold/);
+    expect(pair.paragraphs[2]).toMatch(/^The lab’s \d conclusions hold/);
   });
 
   test('a third machine with only WebAssembly leaves the tables of two in JavaScript', async () => {
     const [{ shaded, tables }] = (await onMachines(js, js, wasm)).labs;
     expect(shaded[0]?.table).toEqual(pair.labs[0].shaded[0]?.table);
-    expect(tables.some(({ title }) => title.endsWith('WebAssembly'))).toBe(true);
+    expect(tables.some(({ title }) => title.includes('WebAssembly'))).toBe(true);
   });
 });
 

@@ -1,9 +1,11 @@
 /** The tables of docs/reference/formats.md are written by hand, and must name exactly the fields that the source defines. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { cellTable, trialTable } from '../../src/compare/csv.ts';
+import { MAIN_COLUMNS } from '../../src/compare/main-csv.ts';
 import { labComparison } from '../../src/compare/schema.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { cell, trial } from '../../src/results/format/cell-schema.ts';
@@ -33,6 +35,7 @@ test.each([
   ['Suite files', Object.keys(suiteResult.shape)],
   ['Comparisons', Object.keys(labComparison.shape)],
   ['Machine profiles', [...Object.keys(profile), ...nested('costs', costs), ...nested('system', system)]],
+  ['The main table', [...MAIN_COLUMNS]],
   ['Cases', cases],
   ['Trials', trials.filter((column) => !cases.includes(column))],
 ])('the table "%s" of the reference has every field, and no other', (heading, fields) => {

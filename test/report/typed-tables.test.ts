@@ -12,7 +12,7 @@ import { readResult } from '../../src/results/format/read-result.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { barShares } from '../../src/results/values/overview-table.ts';
 import { atOneDistance } from '../../src/results/values/trials-at-distance.ts';
-import { onMachines } from '../compare/lab-screens.ts';
+import { onMachines, rounded } from '../compare/lab-screens.ts';
 import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';
 import { invent, recordOf, subjects, withFigures } from '../labs/invented-runs.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
@@ -58,9 +58,9 @@ describe('a column of waits in a shaded table', async () => {
   });
 
   test('is kept by compare, although that cannot plan the lab', async () => {
-    const { screen, page } = await onMachines(record, record);
-    expect(screen(200).join('\n')).toMatch(/adaptive.* 40 µs +40 µs/);
-    expect(page()).toContain('40 µs');
+    const { markdown, page } = await onMachines(record, record);
+    expect(rounded(markdown())).toMatch(/adaptive.* 40 µs.* 40 µs/);
+    expect(rounded(page())).toContain('40 µs');
   });
 });
 
@@ -74,7 +74,7 @@ describe('a user’s scenario with two functions', () => {
   });
   const valuesIn = async (run: LabResult) => {
     const { labs } = await onMachines(run, run);
-    return labs[0].tables.map(({ columns }) => columns[0].values.map((value) => value.text));
+    return labs[0].tables.map(({ rows }) => rows.map(({ values }) => rounded(values[0]!)));
   };
   const expected = [
     ['8.0 M/s', '4.0 M/s'],

@@ -8,7 +8,7 @@ import { exactDuration } from '../../results/text/param-text.ts';
 import { BACKEND_NAMES } from '../../results/text/series-style.ts';
 import { distinctDistances } from '../../results/values/trials-at-distance.ts';
 import { labDistanceNotes, otherDistanceNotes } from '../common-distance.ts';
-import { DIFFERS_MARK } from '../summary.ts';
+import { DIFFERS_MARK } from '../speed-table.ts';
 import { SHARED_COSTS } from '../words.ts';
 import type { Chart } from './charts.ts';
 import type { Collection, Machine } from './collection.ts';

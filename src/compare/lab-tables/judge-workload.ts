@@ -61,9 +61,15 @@ function verdictOn(machines: readonly MachineStanding[]): Verdict {
   if (machines.length === 1) return { verdict: 'unmatched', judged: machines, sharedTies: machines[0].ties };
 
   const pairs = machines.flatMap((a, at) => machines.slice(at + 1).map((b) => [a, b]));
-  if ([machines, ...pairs].some(haveOtherWinners)) return { verdict: 'differs', judged: machines, sharedTies: [] };
-
   const having = (name: string): MachineStanding[] => machines.filter(({ rows }) => rows.has(name));
+  // A machine that lacks one of the winners might have had the same one.
+  const withWinnersOf = (group: readonly MachineStanding[]): MachineStanding[] =>
+    machines.filter(({ rows }) => group.every(({ ties: [fastest] }) => rows.has(fastest)));
+  const differing = [machines, ...pairs].find(
+    (group) => haveOtherWinners(group) && group.every((machine) => withWinnersOf(group).includes(machine)),
+  );
+  if (differing) return { verdict: 'differs', judged: withWinnersOf(differing), sharedTies: [] };
+
   const candidates = [...new Set(machines.flatMap(({ ties }) => ties))]
     .filter((name) => isCommonWinner(name, having(name), machines))
     .sort((a, b) => having(b).length - having(a).length || worstSlowdown(a, having(a)) - worstSlowdown(b, having(b)));

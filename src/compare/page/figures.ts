@@ -1,8 +1,8 @@
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import type { ChartSpec } from '../../report/charts/view.ts';
 import { renderFigure, type Shown } from '../../report/page/section.ts';
+import { seriesName } from '../../report/page/table.ts';
 import { roundTripPhrase } from '../../results/text/distance-text.ts';
-import { seriesColour } from '../../results/text/series-style.ts';
 import type { LabComparison } from '../schema.ts';
 
 /** Collects the charts of a page. The browser draws them all: pictures of a hundred charts would take seconds. */
@@ -28,6 +28,5 @@ export function sideHeading(comparison: LabComparison, side: number): Html {
 
 /** With a dot in the colour of its series. */
 export function sideName({ sides }: LabComparison, side: number): Html {
-  const dot = html`<svg viewBox="0 0 2 2" aria-hidden="true"><circle cx="1" cy="1" r="1" fill="${seriesColour(side)}"/></svg>`;
-  return html`<span class="side">${dot}${sides[side].title}</span>`;
+  return seriesName(sides[side].title, side);
 }

@@ -1,7 +1,7 @@
 /** The values of a table: what each one is, how it is printed, and how a result file stores it. */
 
 import { hasWideInterval, NOISY_MARK } from '../../results/caveats/noisy-value.ts';
-import type { TableColumn, TableValue } from '../../results/format/schema.ts';
+import type { Figure, TableColumn, TableValue } from '../../results/format/schema.ts';
 import { statedValue } from '../../results/text/figure-text.ts';
 import { betterOf, commonQuantity, speedOfFigure } from '../../results/values/table-values.ts';
 import { medianTrialNs } from '../../results/values/value.ts';
@@ -36,11 +36,12 @@ export function isNoisy(entry: Entry): boolean {
   return isSpeed && hasWideInterval(than === undefined ? row : figure);
 }
 
-export function entryText(entry: Entry | undefined): string {
+/** @param usualText - writes a value for which the lab has no text of its own. */
+export function entryText(entry: Entry | undefined, usualText: (figure: Figure) => string = statedValue): string {
   if (entry === undefined) return '–';
   const { row, part, figure } = entry;
   if (figure === undefined) return '?';
-  const text = part.text?.(row, figure) ?? part.quantity?.format?.(figure.estimate) ?? statedValue(figure);
+  const text = part.text?.(row, figure) ?? part.quantity?.format?.(figure.estimate) ?? usualText(figure);
   if (figure.isLowerBound) return `${LOWER_BOUND_MARK} ${text}`;
   return isNoisy(entry) ? NOISY_MARK + text : text;
 }

@@ -6,20 +6,24 @@ import { isTime, speedOfFigure } from '../../results/values/table-values.ts';
 /** Lengths are shares of the available width. */
 export interface SeriesBar {
   readonly share: number;
-  /** The ends of its confidence interval. An upper end of 1 may be cut off. */
+  /** The ends of its confidence interval. */
   readonly interval: readonly [low: number, high: number] | undefined;
+  /** The interval extends beyond the available width. */
+  readonly isCutOff: boolean;
   readonly scale: BarScale;
 }
 
 /** A very wide confidence interval is cut off here, so that it does not flatten all bars. */
-const MAX_OVERHANG = 1.5;
+const MAX_OVERHANG = 2;
 
 /** Returns the bars of each row by column. Only times, rates and speedups have one. */
 export function seriesBars(table: ShownTable): ReadonlyMap<ShownRow, readonly (SeriesBar | undefined)[]> {
   const { rows, columns, seriesBars: sharing } = table;
   if (sharing === undefined) return new Map();
-  const drawnIn = ({ figures }: ShownRow): ShownRow['figures'] =>
-    figures.map((figure, at) => (columns[at].series !== undefined && speedOfFigure(figure) > 0 ? figure : null));
+  const drawnIn = ({ figures, isUnranked }: ShownRow): ShownRow['figures'] =>
+    figures.map((figure, at) =>
+      columns[at].series !== undefined && !isUnranked && speedOfFigure(figure) > 0 ? figure : null,
+    );
   const groups = Map.groupBy(rows, (row) => (sharing === 'by row' ? row : row.group));
   const bars = new Map<ShownRow, (SeriesBar | undefined)[]>();
   for (const group of groups.values()) {
@@ -34,7 +38,7 @@ export function seriesBars(table: ShownTable): ReadonlyMap<ShownRow, readonly (S
         if (figure === null) return undefined;
         const { estimate, low, high } = figure;
         const interval = low === null || high === null ? undefined : ([shareOf(low), shareOf(high)] as const);
-        return { share: shareOf(estimate), interval, scale };
+        return { share: shareOf(estimate), interval, isCutOff: lengthOf(high ?? 0) > longest, scale };
       });
       bars.set(row, own);
     }

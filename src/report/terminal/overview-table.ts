@@ -12,6 +12,8 @@ const GAP = '  ';
 const MIN_BAR = 4;
 const MAX_BAR = 20;
 const MIN_NAME = 12;
+/** With this much room, a long name wraps beside its values. */
+const MIN_WRAPPED_NAME = 24;
 const MAX_HEAD_LINES = 3;
 /** A title that is wider than the names by more than this gets a line of its own, so that the values stay near their names. */
 const MAX_TITLE_OVERHANG = 30;
@@ -46,7 +48,7 @@ export function renderOverviewTable(overview: ShownTable, options: TableOptions)
   const corner = isInline ? title : '';
   const width = Math.max(1, Math.min(startRoom, maxWidth([corner, ...starts])));
   const line = (start: string, end: string): string =>
-    rowLines(start, GAP + end, width, columns)
+    linesOf(start, GAP + end, width, columns)
       .join('\n')
       .trimEnd();
   const headTexts = heads.map((_, at) => line(at === heads.length - 1 ? corner : '', texts[at]));
@@ -56,6 +58,17 @@ export function renderOverviewTable(overview: ShownTable, options: TableOptions)
     line(starts[at], texts[heads.length + at]),
   ]);
   return [colour ? styleText('bold', head, { validateStream: false }) : head, ...body].join('\n');
+}
+
+function linesOf(name: string, values: string, width: number, columns: number): string[] {
+  if (textWidth(name) <= width || width < MIN_WRAPPED_NAME) return rowLines(name, values, width, columns);
+  const [first, ...rest] = wrapWidth(name, width - GAP.length);
+  return [(padWidth(first, width, 'left') + values).trimEnd(), ...rest.map((text) => GAP + text)];
+}
+
+/** Returns whether each row's values can stand beside its name. */
+export function hasRoomForNames(overview: ShownTable, columns: number): boolean {
+  return roomBesideValues(overview, columns) >= Math.min(MIN_WRAPPED_NAME, maxWidth(namesOf(overview, 0)));
 }
 
 /** Returns what stands below the table in a terminal of this width. */
@@ -76,14 +89,15 @@ function roomBesideValues(
   return columns - tableWidth([...heads, ...overview.rows.map(printedValues)]) - GAP.length;
 }
 
-/** Returns the heads on the fewest lines that leave room for the names, or on one line if no wrapping does. */
+/** Returns the heads on the fewest lines that leave room for the names, whole or wrapped, or on one line if no wrapping does. */
 function headLines(overview: ShownTable, columns: number): string[][] {
   const nameWidth = Math.max(MIN_NAME, maxWidth(namesOf(overview, 0)));
-  for (let count = 1; count <= MAX_HEAD_LINES; count++) {
-    const wrapped = overview.heads.map((head) => wrapHead(head, count));
-    const lines = Array.from({ length: count }, (_, at) => wrapped.map((parts) => parts.at(at - count) ?? ''));
-    if (roomBesideValues(overview, columns, lines) >= nameWidth) return lines;
-  }
+  for (const wanted of [nameWidth, Math.min(nameWidth, MIN_WRAPPED_NAME)])
+    for (let count = 1; count <= MAX_HEAD_LINES; count++) {
+      const wrapped = overview.heads.map((head) => wrapHead(head, count));
+      const lines = Array.from({ length: count }, (_, at) => wrapped.map((parts) => parts.at(at - count) ?? ''));
+      if (roomBesideValues(overview, columns, lines) >= wanted) return lines;
+    }
   return [[...overview.heads]];
 }
 
@@ -115,9 +129,12 @@ function maxWidth(texts: readonly string[]): number {
 }
 
 function halves(overview: ShownTable): ShownTable[] {
-  const middle = Math.ceil(overview.heads.length / 2);
   const all = [...overview.heads.keys()];
-  return [all.slice(0, middle), all.slice(middle)].map((indices) => withColumns(overview, indices));
+  // A first column of words says what a row's values are, so both halves need it.
+  const { isText, series } = overview.columns[0];
+  const repeated = isText && series === undefined && all.length > 2 ? all.splice(0, 1) : [];
+  const middle = Math.ceil(all.length / 2);
+  return [all.slice(0, middle), all.slice(middle)].map((indices) => withColumns(overview, [...repeated, ...indices]));
 }
 
 /** Returns a bar for each row, or an empty list if the table has no bars at this width. */

@@ -14,8 +14,12 @@ export function backendName({
   return simulated ? 'simulation' : BACKEND_NAMES[backend];
 }
 
+export function seriesColourName(index: number): string {
+  return `--series-${(index % SERIES_COLOURS) + 1}`;
+}
+
 export function seriesColour(index: number): string {
-  return `var(--series-${(index % SERIES_COLOURS) + 1})`;
+  return `var(${seriesColourName(index)})`;
 }
 
 /** The most distinct first. Colour 6 is too close to others, and 7 is that of the whiskers. */

@@ -48,7 +48,7 @@ export interface ColumnValues extends Pick<ShownColumn, 'series' | 'detail' | 'i
   readonly values: readonly (ShownValue | null)[];
 }
 
-export type RowName = Pick<ShownRow, 'name' | 'detail' | 'group' | 'isInReportOnly'>;
+export type RowName = Pick<ShownRow, 'name' | 'detail' | 'group' | 'isInReportOnly' | 'isUnranked'>;
 
 export interface TableNotes {
   /** They explain marks, or prevent a misreading. The most important comes first. */
@@ -57,13 +57,14 @@ export interface TableNotes {
   readonly background?: readonly string[];
 }
 
-export function tableFromColumns(
+/** The rows keep any further fields of their `names`. */
+export function tableFromColumns<Name extends RowName>(
   title: string,
-  names: readonly RowName[],
+  names: readonly Name[],
   columns: readonly ColumnValues[],
   { notes = [], background = [] }: TableNotes = {},
-): ShownTable {
-  const rows = names.map((name, at): ShownRow => {
+): Omit<ShownTable, 'rows'> & { readonly rows: readonly (ShownRow & Name)[] } {
+  const rows = names.map((name, at): ShownRow & Name => {
     const values = columns.map((column) => column.values[at]);
     return {
       ...name,

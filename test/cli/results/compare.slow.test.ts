@@ -63,7 +63,7 @@ test('a strict gate exits with 0 only if everything was read and compared, and s
 test('exit codes tell regressions, missing verdicts and files that cannot be compared apart', () => {
   const folder = temporaryFolder({
     'cut.json': '{"schema":"lab-result"',
-    'new.json': '{"schema":"lab-result","schemaVersion":"2.0"}',
+    'new.json': '{"schema":"lab-result","schemaVersion":"3.0"}',
   });
   symlinkSync(folder, join(folder, 'loop'));
   const label = { label: HOSTILE, cpu: { ...seriesRun({ name: 'x', runs: 1 }, 0).machine.cpu, model: HOSTILE } };
@@ -86,11 +86,17 @@ test('exit codes tell regressions, missing verdicts and files that cannot be com
     ['compare', old, missing],
     ['compare', old, '--json', slow],
     ['compare'],
-    ['compare', single, '--out', join(folder, 'out')],
+    ['compare', single, '--out', join(folder, 'one-side')],
     ['compare', old, other, '--out', join(folder, 'out')],
   ]);
   expect(ends.map(({ code }) => code)).toEqual([1, 5, 5, 3, 0, 3, 2, 2, 2, 0, 2, 0, 0]);
-  expect(readdirSync(join(folder, 'out'))).toEqual(['cells.csv', 'comparison.html', 'trials.csv']);
+  expect(readdirSync(join(folder, 'out'))).toEqual([
+    'cells.csv',
+    'comparison.csv',
+    'comparison.html',
+    'comparison.png',
+    'trials.csv',
+  ]);
   const trials = readFileSync(join(folder, 'out', 'trials.csv'), 'utf8')
     .trimEnd()
     .split('\n');
@@ -109,7 +115,7 @@ test('exit codes tell regressions, missing verdicts and files that cannot be com
   expect(same.stderr).toContain('Expected different runs');
   const sentences = refused.map(({ stderr }) => stderr.trim().split('\n').at(-1));
   expect(sentences[0]).toMatch(/cut\.json: Expected JSON, .*cut off/);
-  expect(sentences[1]).toMatch(/new\.json: Expected schemaVersion 1\.x, found "2\.0"/);
+  expect(sentences[1]).toMatch(/new\.json: Expected schemaVersion .*, found "3\.0"/);
   expect(sentences[2]).toMatch(/none\.json: Expected a result file, found none/);
   expect(JSON.parse(refused[3].stdout)).toMatchObject({ schema: 'lab-comparison', schemaVersion: '2.0' });
   for (const line of ends[0].stdout.split('\n')) expect(line.length).toBeLessThanOrEqual(80);
@@ -151,5 +157,5 @@ test('the JSON’s headline is the answer of the other formats', () => {
   const [json, markdown] = callAll(
     ['--json', '--markdown'].map((flag) => ['compare', ...sides, flag, '--out', temporaryFolder()]),
   );
-  expect(markdown.stdout.split('\n')).toContain(JSON.parse(json.stdout).headline);
+  expect(markdown.stdout.replaceAll('\n\n', ' ')).toContain(JSON.parse(json.stdout).headline);
 });

@@ -1,0 +1,41 @@
+/** The files that `compare` writes for a reader: a slide, the main table and the page that links them. */
+
+import { join } from 'node:path';
+import type { Answer } from '../../compare/answer.ts';
+import { mainCsv } from '../../compare/main-csv.ts';
+import { mainSlide } from '../../compare/main-slide.ts';
+import { mainTable } from '../../compare/main-table.ts';
+import { renderComparison } from '../../compare/page/page.ts';
+import { originOf } from '../../io/earlier-file.ts';
+import { PAGE, PICTURE } from '../../io/file-formats.ts';
+import { rejectForeign, writeMarked, writeWhole } from '../../io/write.ts';
+import { writePage } from '../../io/write-page.ts';
+import { drawSeriesSlide } from '../../report/charts/series-slide.ts';
+import { hasCanvas } from '../../report/charts/slide.ts';
+import { toCaller } from '../terminal/caller-folder.ts';
+import type { TextOutput } from '../terminal/output-text.ts';
+
+const FILES = { slide: 'comparison.png', table: 'comparison.csv', page: 'comparison.html' } as const;
+
+/** @throws ForeignFile, WriteFailed. */
+export function writeAnswer(output: TextOutput, folder: string, answer: Answer): void {
+  rejectForeign(join(folder, FILES.page), PAGE);
+  const main = mainTable(answer);
+  const [slidePath, tablePath] = [FILES.slide, FILES.table].map((name) => join(folder, name));
+  // The user's own picture of that name, such as a screenshot, must not fail the comparison.
+  const slide = hasCanvas() && originOf(slidePath, PICTURE) !== 'foreign' ? mainSlide(main, answer) : undefined;
+  if (slide) {
+    writeMarked(slidePath, drawSeriesSlide(slide), PICTURE);
+    output.line(`Slide:  ${toCaller(slidePath)}`);
+  }
+  writeWhole(tablePath, mainCsv(main, answer));
+  output.line(`Table:  ${toCaller(tablePath)}`);
+  const downloads = { table: FILES.table, ...(slide && { slide: FILES.slide }) };
+  writeComparisonPage(output, folder, renderComparison(answer, downloads));
+}
+
+export function writeComparisonPage(output: TextOutput, folder: string, page: string): void {
+  const path = join(folder, FILES.page);
+  writePage(path, page);
+  output.line(`Page:   ${toCaller(path)}`);
+}

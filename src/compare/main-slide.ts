@@ -1,0 +1,52 @@
+/** The slide of a comparison: its answer, and its main table as bars with error bars. */
+
+import { counted } from '../io/counted.ts';
+import { seriesBars, seriesBarsNote } from '../report/charts/series-bars.ts';
+import type { SeriesSlide } from '../report/charts/series-slide.ts';
+import { MODEL_ERROR_SENTENCE } from '../results/caveats/model-error.ts';
+import { NOISY_MARK, NOISY_NOTE } from '../results/caveats/noisy-value.ts';
+import { withColumns } from '../results/values/overview-table.ts';
+import { hasMissingValues, MISSING_NOTE } from '../results/values/shown-table.ts';
+import type { Answer } from './answer.ts';
+import { differenceLegend, type SpeedTable } from './speed-table.ts';
+import { screenTitle } from './words.ts';
+
+/** More bars cannot be read from the back of a room. */
+const MAX_BARS_PER_PANEL = 27;
+const MAX_PANELS = 6;
+
+/** Returns nothing if the table has no times, rates or speedups. */
+export function mainSlide(main: SpeedTable, { comparison, opening }: Answer): SeriesSlide | undefined {
+  const { sides } = comparison;
+  const bars = seriesBars(main);
+  const drawn = main.rows.filter((row) => bars.get(row)?.some(Boolean));
+  if (drawn.length === 0) return undefined;
+
+  const groups = [...new Set(drawn.map(({ group }) => group))].slice(0, MAX_PANELS);
+  const maxRows = Math.max(1, Math.floor(MAX_BARS_PER_PANEL / sides.length));
+  const labels = [...new Set(drawn.map(({ label }) => label))].slice(0, maxRows);
+  const rows = drawn.filter(({ group, label }) => groups.includes(group) && labels.includes(label));
+  const table = withColumns({ ...main, rows }, [...sides.keys()]);
+  const notes = [
+    seriesBarsNote(table),
+    errorBarNote(rows),
+    rows.some(({ bySide }) => bySide.some((value) => value?.text.startsWith(NOISY_MARK))) && NOISY_NOTE,
+    hasMissingValues(table) && MISSING_NOTE,
+    ...differenceLegend(rows.map(({ lead }) => lead?.differs)),
+    sides.some(({ machine }) => machine.isSimulated) && MODEL_ERROR_SENTENCE,
+    rows.length < drawn.length && `The page shows ${counted(drawn.length - rows.length, 'more row')}.`,
+  ];
+  return {
+    headline: [opening.premise ?? [], opening.speed].flat().join(' '),
+    table,
+    notes: [notes.filter(Boolean).join(' '), screenTitle(comparison)],
+  };
+}
+
+function errorBarNote(rows: SpeedTable['rows']): string {
+  const bounded = rows.flatMap(({ bySide, runs }) => runs.filter((_, side) => bySide[side]?.figure?.low != null));
+  if (bounded.length === 0) return '';
+  const singles = bounded.filter(({ length }) => length === 1).length;
+  const mixed = singles < bounded.length ? ', within the run where there is only one' : ' within one run';
+  return `The error bars are 95 % confidence intervals${singles > 0 ? mixed : ' across runs'}.`;
+}
