@@ -9,7 +9,8 @@ export const traffic: TrafficSpec = {
   diagrams: [
     {
       subject: 'central',
-      caption: 'The counter visits the cores one after another. Then all waiters fetch the new episode number.',
+      caption:
+        'The counter visits the cores one after another. Then all waiters fetch “episode”, which numbers the phases.',
     },
     {
       subject: 'dissemination',

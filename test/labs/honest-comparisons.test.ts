@@ -41,7 +41,7 @@ test('a table says when its speedups span backends or thread counts', () => {
 
 test('a column of median latencies says so, and one of mean times does not', () => {
   expect(published('tail', 'fan-out').table).toContain('>median µs per request<');
-  expect(published('barriers', 'own-cpu').table).toContain('>ns per episode<');
+  expect(published('barriers', 'own-cpu').table).toContain('>ns per phase<');
 });
 
 test('the breakdown does not call a linked queue a ring', async () => {

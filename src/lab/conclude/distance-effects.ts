@@ -1,9 +1,10 @@
 /** How the speeds of a table change when the host moves the CPUs far apart. */
 
 import { listed } from '../../io/counted.ts';
-import { shortTimes, singular, twoDigits } from '../../io/quantity.ts';
+import { shortTimes, twoDigits } from '../../io/quantity.ts';
 import { distortionOf } from '../../results/caveats/disturbance.ts';
 import type { DistanceEffect, DistanceEffects, Figure } from '../../results/format/schema.ts';
+import { operationName } from '../../results/text/operation-name.ts';
 import { directionBeyond, MAX_TIE_RATIO } from '../../results/values/contest.ts';
 import { isPositive } from '../../results/values/series.ts';
 import { cellValues, nsPerOp } from '../../results/values/value.ts';
@@ -105,7 +106,7 @@ function causeOf(found: Findings, { name, near, far }: Measured): string | undef
     const [whenNear, whenFar] = [near, far].map(({ row }) => quantity.measure(found, row, undefined)?.estimate);
     if (whenNear === undefined || whenFar === undefined) continue;
     if (whenNear < MIN_EVENTS_PER_OPERATION || whenNear <= MAX_TIE_RATIO * whenFar) continue;
-    const evidence = `${name} has ${twoDigits(whenFar)} ${events} per ${singular(near.row.cell.metric.ops)} when far, and ${twoDigits(whenNear)} when near`;
+    const evidence = `${name} has ${twoDigits(whenFar)} ${events} per ${operationName(near.row.cell.metric)} when far, and ${twoDigits(whenNear)} when near`;
     return `The speedup arises because a core keeps the cache line for longer while a distant one fetches it: ${evidence}.`;
   }
   return undefined;

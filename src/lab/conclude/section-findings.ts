@@ -1,12 +1,12 @@
 /** The finding that answers each section's question: the lab's takeaway, else a finding about its cases, else one that needs no particular algorithm. */
 
-import { singular } from '../../io/quantity.ts';
 import { isRankable } from '../../results/caveats/ranking-rule.ts';
 import { crowdedId } from '../../results/format/crowded-section.ts';
 import type { Figure, Finding, TableFinding } from '../../results/format/schema.ts';
 import { sweptLabel } from '../../results/text/cell-name.ts';
 import { statedValue } from '../../results/text/figure-text.ts';
 import { statementOf } from '../../results/text/finding-text.ts';
+import { operationName } from '../../results/text/operation-name.ts';
 import { subjectName } from '../../results/text/subject-name.ts';
 import { cellsOf, figuresSentence } from '../../results/text/words.ts';
 import { directionOf, isClearGain, MAX_TIE_RATIO } from '../../results/values/contest.ts';
@@ -103,7 +103,7 @@ function fastestCase(found: Findings, id: string): TakeawaySpec {
     figures: () =>
       next && !canAdvise(found.record, []) ? [] : [...found.figure(row), ...(next ? found.figure(row, next) : [])],
     sentence([time]) {
-      const operation = singular(row.cell.metric.ops);
+      const operation = operationName(row.cell.metric);
       const predicate = sumsThreads(row.cell)
         ? `completes one ${operation} every ${statedValue(time)}, over all threads`
         : `takes ${statedValue(time)} per ${operation}`;

@@ -1,7 +1,8 @@
 /** The cost of an operation over the swept parameter, as lines and as a table. */
 
-import { duration, singular } from '../../io/quantity.ts';
+import { duration } from '../../io/quantity.ts';
 import { sharedTraits } from '../../results/text/cell-name.ts';
+import { operationName } from '../../results/text/operation-name.ts';
 import { paramText } from '../../results/text/param-text.ts';
 import { withDetails } from '../../results/text/row-label.ts';
 import { costBounds, lineStyle, type Series, sweptValues } from '../../results/values/series.ts';
@@ -67,5 +68,5 @@ export function sweptTable(
 }
 
 function operationOf([{ rows }]: readonly Series[]): string {
-  return singular(rows[0].cell.metric.ops);
+  return operationName(rows[0].cell.metric);
 }

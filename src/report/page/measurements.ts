@@ -1,4 +1,5 @@
 /** The table of all cases of a section. */
+
 import { counted } from '../../io/counted.ts';
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import {
@@ -10,13 +11,13 @@ import {
   percent,
   ratioText,
   significant,
-  singular,
   times,
 } from '../../io/quantity.ts';
 import { caseWarnings } from '../../results/caveats/relevant-warnings.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { captionText, objectsNote, SUMMED_NOTE } from '../../results/text/caption.ts';
 import { intervalScope } from '../../results/text/interval-scope.ts';
+import { operationName } from '../../results/text/operation-name.ts';
 import { paramTitle, paramWords } from '../../results/text/param-text.ts';
 import { sectionScale } from '../../results/text/section-scale.ts';
 import { backendName } from '../../results/text/series-style.ts';
@@ -87,7 +88,7 @@ function columnsOf(summary: SectionSummary, record: LabResult): Column[] {
   const { unit, divisor } = sectionScale(summary);
   const { metric, simulated, backend } = rows[0].cell;
   const isWide = reachesFar(summary);
-  const perOperation = `per ${singular(metric.ops)}`;
+  const perOperation = `per ${operationName(metric)}`;
   const compared = rows.length > 1 ? baseline : null;
   const number = (head: string, text: (row: SummaryRow) => string | number | null): Column => ({
     head,

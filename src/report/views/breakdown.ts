@@ -3,9 +3,10 @@
  * as costs span decades and parts add up on a linear axis only; the whole stands beside each bar.
  */
 
-import { duration, percent, significant, singular } from '../../io/quantity.ts';
+import { duration, percent, significant } from '../../io/quantity.ts';
 import type { Cell } from '../../results/format/schema.ts';
 import { cellName, sharedTraits } from '../../results/text/cell-name.ts';
+import { operationName } from '../../results/text/operation-name.ts';
 import { paramText } from '../../results/text/param-text.ts';
 import { backendName } from '../../results/text/series-style.ts';
 import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
@@ -105,7 +106,7 @@ function sentence(entries: readonly Entry[]): string {
     );
     return `${duration(time.totalNs)}, ${percent(largest.share)} of it ${largest.label}`;
   };
-  const least = `${cheapest.name} takes the least thread time per ${singular(cheapest.cell.metric.ops)}: ${account(cheapest)}.`;
+  const least = `${cheapest.name} takes the least thread time per ${operationName(cheapest.cell.metric)}: ${account(cheapest)}.`;
   return dearest === cheapest ? least : `${least} ${dearest.name} takes the most: ${account(dearest)}.`;
 }
 
@@ -113,7 +114,7 @@ function chart(entries: readonly Entry[], notes: readonly string[]): ChartSpec {
   const labels = labelsOf(entries);
   const parts = PARTS.map(({ colour }, part) => ({ label: labels[part], colour }));
   const bars = entries.map(({ name, time }) => ({ name, figure: duration(time.totalNs), shares: sharesOf(time) }));
-  const figures = `right: per ${singular(entries[0].cell.metric.ops)}`;
+  const figures = `right: per ${operationName(entries[0].cell.metric)}`;
   return stackedBars(parts, bars, ['% of thread time', figures, ...notes]);
 }
 
@@ -122,7 +123,7 @@ function table(entries: readonly Entry[]): TextTwin {
   const count = (value: number | null, per = 1) => (value === null ? '–' : significant(value * per));
   const known = PARTS.slice(0, -1);
   const head = [
-    `mean per ${singular(entries[0].cell.metric.ops)}`,
+    `mean per ${operationName(entries[0].cell.metric)}`,
     'thread time',
     ...labelsOf(entries).slice(0, -1),
     'CPU time',

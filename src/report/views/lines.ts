@@ -1,8 +1,9 @@
 /** Which cache lines the threads of a simulated machine wait for, at the last step of a sweep. */
 
 import { counted } from '../../io/counted.ts';
-import { duration, significant, singular } from '../../io/quantity.ts';
+import { duration, significant } from '../../io/quantity.ts';
 import { sharedTraits } from '../../results/text/cell-name.ts';
+import { operationName } from '../../results/text/operation-name.ts';
 import { atLastStep, type LineWaits, lineWaits, waitsSentence } from '../../results/values/line-waits.ts';
 import { stackedBars } from '../charts/stacked-bars.ts';
 import { noChart, type View } from '../charts/view.ts';
@@ -17,7 +18,7 @@ export default {
     const summary = atLastStep(whole);
     const waits = lineWaits(summary);
     if (waits.length === 0) return noChart('only simulated machines report it');
-    const operation = singular(waits[0].cell.metric.ops);
+    const operation = operationName(waits[0].cell.metric);
     const step = whole.section.x === 'threads' ? `, ${counted(waits[0].cell.threads, 'thread')}` : '';
     return {
       sentence: waitsSentence(waits, summary),

@@ -1,8 +1,8 @@
 /** Which one is best: bars with intervals, both backends side by side, best first. */
 
-import { singular } from '../../io/quantity.ts';
 import { wrapWidth } from '../../io/text-width.ts';
 import { cellName, sharedTraits } from '../../results/text/cell-name.ts';
+import { operationName } from '../../results/text/operation-name.ts';
 import { sectionScale } from '../../results/text/section-scale.ts';
 import { algorithmColour, backendName } from '../../results/text/series-style.ts';
 import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
@@ -35,7 +35,7 @@ function bestFirst(a: SummaryRow, b: SummaryRow): number {
 
 function caption({ rows }: SectionSummary, scored: readonly SummaryRow[]): string {
   const { metric } = scored[0].cell;
-  const what = metric.unit === 'ns' ? `Time per ${singular(metric.ops)}` : 'Throughput';
+  const what = metric.unit === 'ns' ? `Time per ${operationName(metric)}` : 'Throughput';
   const failed = rows.length - scored.length;
   const missing = failed === 0 ? '' : ` ${failed} ${failed === 1 ? 'case has' : 'cases have'} no result.`;
   return `${what}; a ${metric.unit === 'ns' ? 'shorter' : 'longer'} bar is faster.${missing}`;
@@ -70,7 +70,7 @@ function chart(summary: SectionSummary, scored: readonly SummaryRow[], controls:
   const hasLine = baseline?.median != null && scored.length > 1 && !isReference(baseline);
   const traits = sharedTraits(summary);
   const { metric } = rows[0].cell;
-  const unit = isTime ? `${scale.unit} per ${singular(metric.ops)}` : scale.unit;
+  const unit = isTime ? `${scale.unit} per ${operationName(metric)}` : scale.unit;
   const oneLine = [unit, ...traits].join(' · ');
   const title = [
     ...(oneLine.length <= MAX_TITLE_COLUMNS ? [oneLine] : [unit, traits.join(' · ')]),

@@ -1,6 +1,7 @@
 /** How the cost of one operation depends on the swept parameter, with the law y = a + b/k where the section states it. */
 
-import { percent, significant, singular } from '../../io/quantity.ts';
+import { percent, significant } from '../../io/quantity.ts';
+import { operationName } from '../../results/text/operation-name.ts';
 import { paramWords } from '../../results/text/param-text.ts';
 import { algorithmColour, seriesDash } from '../../results/text/series-style.ts';
 import { fitLine } from '../../results/values/inverse-law.ts';
@@ -25,7 +26,7 @@ export default {
     const curves = [...fits].map(([one, fit]) => curve(one, fit, sweptValues(series)));
     const notes = fits.size === 0 ? [] : ['curves: fit of a + b/k'];
     return {
-      sentence: `Time per ${singular(series[0].rows[0].cell.metric.ops)} for each ${paramWords(section.x ?? '')}; lower is better.`,
+      sentence: `Time per ${operationName(series[0].rows[0].cell.metric)} for each ${paramWords(section.x ?? '')}; lower is better.`,
       chart: sweptChart(series, summary, { curves, notes }),
       table: sweptTable(series, summary, fits.size === 0 ? { head: [], cells: () => [] } : fitColumns(fits)),
       repeatsMeasurements: fits.size === 0,

@@ -1,7 +1,8 @@
 /** What an operation usually takes and what the slowest in a hundred take, for each cell. */
 
-import { duration, singular } from '../../io/quantity.ts';
+import { duration } from '../../io/quantity.ts';
 import { cellName, sharedTraits } from '../../results/text/cell-name.ts';
+import { operationName } from '../../results/text/operation-name.ts';
 import { partsOf } from '../../results/text/row-label.ts';
 import { readLatency } from '../../results/values/latency.ts';
 import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
@@ -79,7 +80,7 @@ function chart(tails: readonly Tail[], summary: SectionSummary): ChartSpec {
     borderColor: colour,
   })).filter(({ data }) => data.length > 0);
   const values = datasets.flatMap(({ data }) => data.map(({ x }) => x));
-  const title = [`per ${singular(summary.rows[0].cell.metric.ops)}`, ...sharedTraits(summary)];
+  const title = [`per ${operationName(summary.rows[0].cell.metric)}`, ...sharedTraits(summary)];
   return dotRows({ names: tails.map(({ name }) => name), datasets, x: costAxis(values, { title }) });
 }
 

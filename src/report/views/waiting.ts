@@ -3,8 +3,9 @@
  * Dots rather than bars, as the figures span decades and a bar has no length on a logarithmic axis.
  */
 
-import { duration, percent, singular } from '../../io/quantity.ts';
+import { duration, percent } from '../../io/quantity.ts';
 import { cellName, sharedTraits } from '../../results/text/cell-name.ts';
+import { operationName } from '../../results/text/operation-name.ts';
 import { typicalCpuNs } from '../../results/values/cpu-per-operation.ts';
 import { type Latency, readLatency } from '../../results/values/latency.ts';
 import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
@@ -84,7 +85,7 @@ function chart(strategies: readonly Strategy[], summary: SectionSummary): ChartS
     borderColor: colour,
   })).filter(({ data }) => data.length > 0);
   const values = datasets.flatMap(({ data }) => data.map(({ x }) => x));
-  const title = [`per ${singular(strategies[0].row.cell.metric.ops)}`, ...sharedTraits(summary)];
+  const title = [`per ${operationName(strategies[0].row.cell.metric)}`, ...sharedTraits(summary)];
   return dotRows({ names: strategies.map(({ name }) => name), datasets, x: costAxis(values, { title }) });
 }
 

@@ -4,6 +4,7 @@ import { singular } from '../../io/quantity.ts';
 import type { Cell, LabResult } from '../format/schema.ts';
 import { commonPauseNs } from '../values/pause-time.ts';
 import { sumsThreads } from '../values/thread-shares.ts';
+import { operationsName } from './operation-name.ts';
 import { oversubscriptionText } from './oversubscription.ts';
 import { BACKEND_NAMES } from './series-style.ts';
 import { isOneTightLoop, settingsInSentence } from './workload-text.ts';
@@ -74,10 +75,7 @@ export function timeText(cells: readonly Cell[]): string {
 /** With two threads, such a time is half of what one operation takes. */
 export const SUMMED_NOTE = 'The elapsed time is divided by the operations of all threads together.';
 
-/** Result files have the name on the left. */
-const PLAIN_OPERATIONS: ReadonlyMap<string, string> = new Map([['episodes', 'phases']]);
-
 export function operationsText(cells: readonly Cell[]): string {
-  const [name = 'operations', ...others] = new Set(cells.map(({ metric }) => metric.ops));
-  return others.length === 0 ? (PLAIN_OPERATIONS.get(name) ?? name) : 'operations';
+  const [name = 'operations', ...others] = new Set(cells.map(({ metric }) => operationsName(metric)));
+  return others.length === 0 ? name : 'operations';
 }

@@ -1,9 +1,9 @@
 /** A ratio above 100 varies much more between runs than its two times do, and tells a reader less. */
-import { shortDuration, singular } from '../../io/quantity.ts';
+import { shortDuration } from '../../io/quantity.ts';
 import type { Cell, Figure } from '../format/schema.ts';
 import { caseValue } from '../values/case-value.ts';
 import { nsPerOp } from '../values/value.ts';
-import { operationsText } from './caption.ts';
+import { operationName } from './operation-name.ts';
 
 const MAX_STATED_RATIO = 100;
 
@@ -18,7 +18,7 @@ export function twoTimesClause(cases: readonly NamedCase[]): string {
   const [slower, faster] = cases
     .map((own) => ({ ...own, ns: nsPerOp(own.cell, caseValue(own.cell).estimate) }))
     .sort((a, b) => b.ns - a.ns);
-  const first = [slower.name, 'takes', shortDuration(slower.ns), 'per', singular(operationsText([slower.cell]))];
+  const first = [slower.name, 'takes', shortDuration(slower.ns), 'per', operationName(slower.cell.metric)];
   const second = [faster.name !== slower.name && faster.name, 'only', shortDuration(faster.ns)];
   const words = (all: readonly (string | false | undefined)[]): string => all.filter(Boolean).join(' ');
   return `${words([...first, slower.setting])}, but ${words([...second, faster.setting])}`;

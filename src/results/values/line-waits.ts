@@ -1,9 +1,10 @@
 /** Which cache lines the threads of a simulated machine wait for; no real machine reports it. */
 
 import { counted } from '../../io/counted.ts';
-import { duration, percent, singular } from '../../io/quantity.ts';
+import { duration, percent } from '../../io/quantity.ts';
 import type { Cell } from '../format/schema.ts';
 import { cellName } from '../text/cell-name.ts';
+import { operationName } from '../text/operation-name.ts';
 import type { SectionSummary } from './summary.ts';
 
 export interface LineWaits {
@@ -46,5 +47,5 @@ export function waitsSentence(waits: readonly LineWaits[], { rows }: SectionSumm
   const omitted = without > 0 ? ` This leaves out ${counted(without, 'case')} without stalls.` : '';
   const isSampled = least.cell.trials.some(({ value }) => value !== undefined);
   const untimed = isSampled ? ' Stalls are counted in the whole benchmark loop, not only in its timed part.' : '';
-  return `The total stall time of ${who} per ${singular(metric.ops)} ${range}.${untimed}${omitted}`;
+  return `The total stall time of ${who} per ${operationName(metric)} ${range}.${untimed}${omitted}`;
 }
