@@ -20,13 +20,13 @@ const sharding: Timing = (subject, { params }) => {
 
 test('that of sharding is for the tight loop, not the think time', () => {
   const text = findingAbout('striped', 'counters', ['adding', 'think-time'], sharding);
-  expect(text).toMatch(/3\.5x as fast.*2\.1x as fast.*CI 3\.\dx–3\.\dx.*for the first/);
+  expect(text).toMatch(/3\.5x as fast.*2\.1x as fast.*CI 3\.\dx–3\.\dx.*for the ratio of 3\.5x/);
 });
 
 test('the page says so too, below a headline with both ratios', async () => {
   const { record } = inventedScreen('counters', { shape: {}, sections: ['adding', 'think-time'] }, sharding);
   const page = await renderPage(record, { fileName: 'run.json', sha256: '' });
-  expect(page).toMatch(/class="lead">[^<]*3\.5x[^<]*2\.1x[^<]*<\/p>\s*<p>[^<]*<span[^<]*for the first ratio/);
+  expect(page).toMatch(/class="lead">[^<]*3\.5x[^<]*2\.1x[^<]*<\/p>\s*<p>[^<]*<span[^<]*for the ratio of 3\.5x/);
 });
 
 test('that of a slowdown is not the speedup’s', () => {

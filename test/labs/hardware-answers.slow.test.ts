@@ -74,7 +74,7 @@ describe('speedup', () => {
 
   test('holds the speedup over a plain loop against the number of CPUs', () => {
     const { text } = run({ shape: {}, gains: [1, 2] });
-    expect(text).toContain('3.0x as fast as one. The CPUs allow 2x');
+    expect(text).toContain('3.0x as fast as one. 2 threads allow at most 2x');
     expect(text).not.toContain('nearly linear');
   });
 
@@ -83,7 +83,7 @@ describe('speedup', () => {
       run({ shape: {}, gains: [], sections: ['histogram'] }, (_, { threads }) =>
         threads === 1 ? 1000 : 1000 / speedup,
       ).tables[0].notes;
-    expect(notesAt(2.7)).toEqual([expect.stringMatching(/^histogram: The CPUs allow 2x;/)]);
+    expect(notesAt(2.7)).toEqual([expect.stringMatching(/^For histogram, 2 threads allow at most 2x,/)]);
     expect(notesAt(2.03)).toEqual([]);
   });
 

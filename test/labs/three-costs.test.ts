@@ -59,7 +59,7 @@ describe('the lock lab', () => {
     const marked = run.tables[0].rows.filter(({ figures }) => figures.some((figure) => figure?.problem));
     expect(marked.map(({ name }) => name)).toEqual(['ttas-backoff', 'futex']);
     expect(run.record.headline).toMatch(
-      /^ttas-backoff and futex can starve .* 60 ms with ttas-backoff.* mutex\(\), it was 100 µs/,
+      /^ttas-backoff and futex starved .* 60 ms with ttas-backoff.* mutex\(\), it was 100 µs/,
     );
   });
 
@@ -159,7 +159,7 @@ test('a user’s lock that wins by starving a thread says so right after the hea
   const record = concluded(planned.lab, withWaits(measured, { mine: STARVED }), subjects);
   expect(sentences(record).slice(0, 2)).toEqual([
     expect.stringMatching(/mine is 3\.0x as fast/),
-    expect.stringMatching(/^mine can starve a thread/),
+    expect.stringMatching(/^mine starved a thread/),
   ]);
 });
 

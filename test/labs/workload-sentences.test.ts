@@ -140,17 +140,17 @@ describe('counters', () => {
     [
       'faster',
       'slower',
-      /4\.0x as fast\. With 100 ns of think time between additions, it is slower\. .* keeps the cache line/,
+      /4\.0x as fast\. With 100 ns of think time between additions, cas-backoff is slower than cas-loop\. .* keeps the cache line/,
     ],
     [
       'faster',
       'slightly faster',
-      /4\.0x as fast\. With 100 ns of think time between additions, it gains little or nothing\./,
+      /4\.0x as fast\. With 100 ns of think time between additions, cas-backoff gains little or nothing\./,
     ],
     [
       'faster',
       'faster',
-      /4\.0x as fast\. With 100 ns of think time between additions, it is 4\.0x as fast as cas-loop\./,
+      /4\.0x as fast\. With 100 ns of think time between additions, cas-backoff is 4\.0x as fast as cas-loop\./,
     ],
     ['faster', 'undecided, faster', /4\.0x as fast\. While/],
     ['equal', 'slower', /backoff gives a CAS loop no clear speedup\.$/],

@@ -80,7 +80,7 @@ test.for([
       if (threads === 1) return 2000;
       return subject === 'guided' && params.unitNs === 10 ? ns : 1000;
     });
-    expect(record.overview!.tables[0].notes.join().includes('guided: The CPUs allow 2x')).toBe(isCalled);
+    expect(record.overview!.tables[0].notes.join().includes('For guided, 2 threads allow at most 2x')).toBe(isCalled);
   },
 );
 

@@ -105,7 +105,7 @@ function starves(row: SummaryRow, found: Findings): boolean {
 }
 
 /**
- * Returns the finding that some locks starve a thread, which are those that the chart marks. A run states it only if any does.
+ * Returns the finding that some locks starved a thread, which are those that the chart marks. Other unfair locks may do so in another run.
  *
  * @param table - it has the column of the longest waits, and names its section.
  * @param fair - the lock that they are compared with.
@@ -128,7 +128,7 @@ export function starvationFinding(table: TableSpec, fair: string): QuestionSpec 
       const waits = `${waitText(longest)} with ${of.name}, ${isMuchShorter ? 'but only' : 'and'} ${waitText(fairWait)} with ${than.name}`;
       const objectWait = [of.subject, fair].includes(RECOMMENDED) ? undefined : waitOf(found, RECOMMENDED);
       return {
-        sentence: `${listed(subjects.map(subjectName))} can starve a thread: the longest wait was ${waits}`,
+        sentence: `${listed(subjects.map(subjectName))} starved a thread: in the median trial, the longest wait was ${waits}`,
         remarks: [objectWait && `With ${RECOMMENDED}, it was ${waitText(objectWait)}`],
         cause: rows.every((row) => sleeps(found.subject(row) as LockSpec)) ? SLEEPER_CAUSE : GENERAL_CAUSE,
         isCauseCounted: true,

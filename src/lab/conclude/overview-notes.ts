@@ -82,7 +82,7 @@ function stopsShort(found: Findings, { spec }: Grid, threads: number): boolean {
 /** Rows with the same explanation share a note. */
 function superlinearNotes({ rows }: Grid): string[] {
   return [...Map.groupBy(rows, superlinearCaveat)].flatMap(([caveat, alike]) =>
-    caveat === null ? [] : `${listed(alike.map(({ name }) => name))}: ${caveat}`,
+    caveat === null ? [] : `For ${listed(alike.map(({ name }) => name))}, ${caveat}`,
   );
 }
 

@@ -13,6 +13,7 @@ import { cellsOf } from '../../results/text/words.ts';
 import type { Contest } from '../../results/values/baseline-contest.ts';
 import { marginOf } from '../../results/values/contest.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
+import { cpusOf } from '../../results/values/usable-cpus.ts';
 import { contestIn } from './advise.ts';
 import type { Candidates, Comparison, TakeawaySpec } from './claims.ts';
 import type { Findings } from './findings.ts';
@@ -23,6 +24,11 @@ type Lead = string | ((cell: Cell, found: Findings) => string);
 /** The lead `With 16 threads`, or `With 8 threads on 2 CPUs`. */
 export function withThreads(cell: Cell, found: Findings): string {
   return `With ${threadsOnCpus(cell, found)}`;
+}
+
+/** The lead `On 2 CPUs`, for a comparison of two thread counts on the same CPUs. */
+export function onCpus(cell: Cell, { record }: Findings): string {
+  return `On ${counted(cpusOf(cell, record), 'CPU')}`;
 }
 
 /** Returns `16 threads`, or `8 threads on 2 CPUs` if they share CPUs. */

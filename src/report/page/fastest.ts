@@ -34,7 +34,7 @@ export function fastestText(record: LabResult): string {
     return strategies.length > 1 ? [{ workload, strategies }] : [];
   });
   if (rankings.length === 0) return '';
-  if (rankings.length > 1) return inSeveralWorkloads(rankings);
+  if (rankings.length > 1) return inSeveralWorkloads(tables[0].title, rankings);
   const [{ workload, strategies }] = rankings;
   const hasOtherSpeeds = table.columns.filter(({ isSpeed }) => isSpeed).length > 1;
   return inOneWorkload({ workload: hasOtherSpeeds ? workload : tables[0].title, strategies });
@@ -69,7 +69,8 @@ function inOneWorkload({ workload, strategies: [fastest, ...others] }: Ranking):
   return sentences.filter(Boolean).join(' ');
 }
 
-function inSeveralWorkloads(rankings: readonly Ranking[]): string {
+/** @param table - its title. The headline's table may stand between this text and that table. */
+function inSeveralWorkloads(table: string, rankings: readonly Ranking[]): string {
   const tiesOf = ({ strategies }: Ranking): Strategy[] => strategies.filter(({ isTie }) => isTie);
   const wins = [...Map.groupBy(rankings.flatMap(tiesOf), ({ name }) => name).values()];
   const most = Math.max(...wins.map(({ length }) => length));
@@ -81,9 +82,8 @@ function inSeveralWorkloads(rankings: readonly Ranking[]): string {
     .map((ranking) => `In “${ranking.workload}”, ${namesWere(tiesOf(ranking))} the fastest.`);
   const drawbacks = leaders.flatMap(({ name, drawback }) => (drawback ? `However, ${name} ${drawback}.` : []));
   const each = leaders.length > 1 ? ' each' : '';
-  return [`${namesWere(leaders)}${each} the fastest, or ${TIE} of it, in ${scope}.`, ...drawbacks, ...exceptions].join(
-    ' ',
-  );
+  const summary = `In the table “${table}”, ${namesWere(leaders)}${each} the fastest, or ${TIE} of it, in ${scope}.`;
+  return [summary, ...drawbacks, ...exceptions].join(' ');
 }
 
 function namesWere(strategies: readonly Strategy[]): string {

@@ -37,7 +37,7 @@ export function superlinear(comparisons: readonly Comparison[]): string | null {
   const { threads } = worst.cell;
   const isNoise = (worst.figure.low ?? 0) <= threads;
   const cause = isNoise ? 'is noise' : 'means that the single thread was slowed down, or had less cache';
-  return `The CPUs allow ${threads}x; the excess ${cause}.`;
+  return `${threads} threads allow at most ${threads}x, so the excess ${cause}.`;
 }
 
 /** Findings show two digits, and "2.0x" has no excess to explain. */

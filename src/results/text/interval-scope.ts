@@ -4,6 +4,7 @@ import { isSimulated } from '../caveats/model-error.ts';
 import type { Cell, Finding, LabResult } from '../format/schema.ts';
 import { isSeries } from '../format/series-trial.ts';
 import { directionOf } from '../values/contest.ts';
+import { statedValue } from './figure-text.ts';
 import { findingText, restsOnTable, withAside } from './finding-text.ts';
 import { isLargeRatio } from './large-ratio.ts';
 import { undecidedOf } from './undecided.ts';
@@ -16,10 +17,11 @@ export function intervalScope(cells: readonly Cell[]): string {
 /** Returns `95 % CI 32x–44x within this run`, or an empty string if the finding needs no interval. */
 export function findingInterval(finding: Finding, record: LabResult): string {
   const interval = ratioInterval(finding, record);
-  // The interval follows the remarks, which may state ratios of their own.
-  const label = finding.figure?.label ?? (finding.remarks && 'the first ratio');
+  if (interval === '' || finding.figure === undefined) return '';
+  // The interval follows the remarks, which are about other comparisons.
+  const label = finding.figure.label ?? (finding.remarks && `the ratio of ${statedValue(finding.figure)}`);
   const ratio = label === undefined ? '' : `, for ${label}`;
-  return interval && `${interval} ${intervalScope(record.cells)}${ratio}`;
+  return `${interval} ${intervalScope(record.cells)}${ratio}`;
 }
 
 /** Returns a finding's text with the interval directly after the ratio, or after all ratios if a label tells it from them. */

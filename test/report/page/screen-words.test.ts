@@ -51,7 +51,7 @@ describe('the fastest strategy', () => {
       name === winnerWith(threads) ? 200 : 1000,
     );
     expect(fastestText(record)).toMatch(
-      /^futex was the fastest, or within 25 % of it, in 2 of the 3 workloads\. In “[^”]+”, ticket was the fastest\.$/,
+      /^In the table “Locks by workload”, futex was the fastest, or within 25 % of it, in 2 of the 3 workloads\. In “[^”]+”, ticket was the fastest\.$/,
     );
   });
 });

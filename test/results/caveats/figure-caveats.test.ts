@@ -16,7 +16,7 @@ function textOf(figure: Partial<Figure>, baseline: Partial<Cell> = {}): string {
 }
 
 test('a speedup above the number of threads is noise only if its interval includes that number', () => {
-  expect(textOf({})).toContain('. The CPUs allow 2x; the excess is noise.');
+  expect(textOf({})).toContain('. 2 threads allow at most 2x, so the excess is noise.');
   expect(textOf({ low: 2.1 })).toContain('the single thread was slowed down');
 });
 
