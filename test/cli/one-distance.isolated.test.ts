@@ -133,7 +133,7 @@ test.for([
   [0, '24x'],
 ] as const)('suite --runs uses the distance of the other labs (near for %i blocks)', async ([blocks, gain]) => {
   const runs = [halves, await storedRun(HANDOFFS, blocks)];
-  const result = { suite: { runs, notMeasured: [] }, saved: {} };
+  const result = { suite: { command: 'npm run suite', runs, notMeasured: [] }, saved: {} };
   vi.mocked(runInTurns).mockResolvedValueOnce({ results: [result, result], lost: [] });
   const screen = await outputOf(suite, '--labs', 'ringbuf,latency', '--runs', '2', '--out', temporaryFolder());
   expect(oneLine(screen)).toContain(gain);

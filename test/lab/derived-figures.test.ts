@@ -88,7 +88,8 @@ test('a section’s tables have the time, the rate and the speedup, in the termi
       ?.map(Number);
   expect(numbersOfTas(renderTable(summary, { columns: 120, colour: false }))).toEqual([100, 4, 10]);
   const page = measurementsTable(summary, record, new FirstMention([])).text.replaceAll(/<.*?>/g, ' ');
-  expect(numbersOfTas(page)).toEqual([10, 10, 10, 100, 4, 4, 4]);
+  const trials = Array(6).fill(10);
+  expect(numbersOfTas(page)).toEqual([10, 10, 10, 100, 4, 4, 4, ...trials]);
 });
 
 test('CPU time is summed over the threads, and divided among them', () => {

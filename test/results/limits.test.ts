@@ -73,11 +73,11 @@ test('a time below its limit gets a warning and supports no conclusion, but its 
   expect(citedCases(doubted)).not.toContain(id);
 });
 
-test('a baseline below its limit causes a warning of the gate, and no regression', () => {
+test('a baseline below its limit makes the gate inconclusive, and is no regression', () => {
   const after = series({ name: 'after', runs: 6, isIntact: true });
   const [{ id }] = after.runs[0].record.cells;
   const before = series({ name: 'before', runs: 6, isIntact: true, factor: (cell) => (cell.id === id ? 0.5 : 1) });
   const sides = [sideOf(before.runs.map(({ record }) => withImpossible(record, id))), after];
   const gate = gateOf(sides, compareSides(sides, { reference: null, isSameMachine: true }), []);
-  expect(gate).toMatchObject({ outcome: 'passed', warnings: [{ items: [`${id}: below limit`] }] });
+  expect(gate).toMatchObject({ outcome: 'undecided', findings: [{ items: [`${id}: below limit`] }] });
 });
