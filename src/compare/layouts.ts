@@ -1,11 +1,11 @@
 /** Which answers and tables a comparison opens with. */
 
-import type { MachineValues } from '../report/scoreboard/machine-boards.ts';
 import { basicCostsOf } from '../results/values/basic-costs.ts';
 import type { ShownTable } from '../results/values/shown-table.ts';
 import type { Occurrence } from './cases.ts';
 import { type ComparedFinding, findingsTable, findingsVerdict } from './findings.ts';
 import { speedVerdict } from './headline.ts';
+import type { MachineValues } from './lab-tables/joined-table.ts';
 import type { OtherAnswer } from './other-answers.ts';
 import type { Side } from './read-sides.ts';
 import type { KeyRow, LabComparison } from './schema.ts';

@@ -167,7 +167,7 @@ describe('the page', async () => {
     concludedFrom(planned, (name, { id }) => (name === (id.includes('protected-data') ? best : 'tas') ? 1e6 : 3e6));
   const boardsOf = (shown: Shown) => shown.page().match(/<figure class="board">.*?<\/figure>/gs) ?? [];
   const textsOf = (board: string, pattern: RegExp) =>
-    [...board.matchAll(pattern)].map(([, text]) => text.replaceAll(/<[^>]*>/g, ''));
+    [...board.matchAll(pattern)].map(([, text]) => text.replaceAll(/<[^>]*>/g, '').trim());
 
   test('has the shaded table for each machine, with equal rows and columns, and marks the change', async () => {
     const other = run('futex');
@@ -177,7 +177,7 @@ describe('the page', async () => {
     const [ours, theirs] = boards.map((board) => textsOf(board, /<th scope="(?:row|col)"[^>]*>(.*?)<\/th>/g));
     expect(ours).toEqual(expect.arrayContaining(['mcs', '1 µs of work outside']));
     expect(theirs).toEqual(ours);
-    expect(ours.filter((name) => name.startsWith('≠'))).toEqual(['≠&nbsp;16 cache lines protected']);
+    expect(ours.filter((name) => name.startsWith('≠'))).toEqual(['≠\u00a016 cache lines protected']);
     expect(boards.map((board) => textsOf(board, /<td class="[^"]*cited">(.*?)<\/td>/g))).toEqual([
       ['1.0 ms'],
       ['1.0 ms'],

@@ -21,6 +21,8 @@ export interface InventedMachine {
   readonly choice?: Partial<Choice>;
   /** Ids of the only sections to plan, which saves time. */
   readonly sections?: readonly string[];
+  /** The sections of `--thorough` are planned too, at their default size. */
+  readonly addsThorough?: boolean;
 }
 
 export const MACHINES = {
@@ -38,12 +40,16 @@ export type Timing = (subject: string, cell: PlannedCell, span: (level: keyof Cp
 /** @param change - is applied to the record before its conclusions are drawn. */
 export function inventedScreen(
   name: string,
-  { shape, sysctl, choice, sections }: InventedMachine,
+  { shape, sysctl, choice, sections, addsThorough }: InventedMachine,
   timing: Timing,
   change = (record: LabResult) => record,
 ) {
   const whole = labs.get(name)!;
-  const lab = { ...whole, sections: whole.sections.filter(({ id }) => sections?.includes(id) ?? true) };
+  const named = whole.sections.filter(({ id }) => sections?.includes(id) ?? true);
+  const lab = {
+    ...whole,
+    sections: addsThorough ? named.map((own) => ({ ...own, effort: 'default' as const })) : named,
+  };
   const { topology, read } = sysctl
     ? macOf(sysctl)
     : { topology: syntheticTopology(shape), read: syntheticRead(shape) };

@@ -1,7 +1,6 @@
 /** The labs on fences, batching, pinning and waiting answer their questions, and tables compare like with like. */
 import { describe, expect, test } from 'vitest';
 import { sectionCaption } from '../../src/report/page/measurements.ts';
-import { boardNotes } from '../../src/report/scoreboard/key.ts';
 import { scoreboardOf } from '../../src/report/scoreboard/scoreboard.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { screenFindings } from '../../src/results/text/finding-text.ts';
@@ -106,7 +105,9 @@ test('only a table that mixes objects with raw algorithms says which rows run We
   const ofPage = summarize(record).map((summary) => sectionCaption(record, summary));
   expect(ofPage.join()).toMatch(/ring\(mpmc-vyukov\).* atomic operations in WebAssembly/);
   const board = scoreboardOf(record, summarize(record))!;
-  expect(boardNotes(record, board).join()).toMatch(/ring\(mpmc-vyukov\).* atomic operations in WebAssembly/);
+  expect(board.tables.flatMap(({ notes }) => notes).join()).toMatch(
+    /ring\(mpmc-vyukov\).* atomic operations in WebAssembly/,
+  );
 });
 
 test('the screen does not compare protocols across continents, where the leader’s city decides', () => {

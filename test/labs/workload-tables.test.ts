@@ -65,7 +65,7 @@ test.for([
 test('the shaded table of speedup shows speedups, as the terminal does', () => {
   const machine = { shape: {}, sections: ['picture', 'unit-length'] };
   const { record } = inventedScreen('speedup', machine, (subject) => (subject === 'sequential' ? 2000 : 1000));
-  const [{ rows }] = scoreboardOf(record, summarize(record))!.blocks;
+  const [{ rows }] = scoreboardOf(record, summarize(record))!.tables;
   expect(new Set(rows.flatMap(({ scores }) => scores.map(({ text }) => text)))).toEqual(new Set(['2.0x']));
 });
 

@@ -9,6 +9,8 @@ import { inventedScreen, type Timing } from '../labs/invented-screens.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 
 const TWO_CPUS = { shape: { coresPerL3: 2 } };
+/** The sections of the lock lab that sweep many workloads. */
+const SWEEPS = { sections: ['map', 'choosing', 'contended', 'threads'], addsThorough: true };
 const NOISE = [0.3, 0.4, 1, 1, 2.5, 3.3];
 
 /** Returns the table of all workloads, which a run gets if its lab declares none. */
@@ -18,14 +20,14 @@ function boardOf(record: LabResult) {
 }
 
 const runOf = (lab: string, timing: Timing) => inventedScreen(lab, TWO_CPUS, timing).record;
-const rowsOf = (record: LabResult) => boardOf(record).blocks.flatMap(({ rows }) => rows);
+const rowsOf = (record: LabResult) => boardOf(record).tables.flatMap(({ rows }) => rows);
 
 function standings(record: LabResult, section: string) {
   const { scores } = rowsOf(record).find(({ fastest }) => fastest.section.id === section)!;
   return Object.fromEntries(scores.map(({ strategy, standing, text }) => [strategy, `${standing} ${text}`]));
 }
 
-const locks = runOf('locks', (subject, { params }) => {
+const { record: locks } = inventedScreen('locks', { ...TWO_CPUS, ...SWEEPS }, (subject, { params }) => {
   if (subject === 'mutex()') return params.insideNs === 100 && params.outsideNs === 1000 ? 700 : 100;
   if (subject === 'mcs') return { ns: 150, noise: (block) => NOISE[block] };
   return { exchange: 1, adaptive: 100, 'mcs-park': 101, ticket: 900 }[subject] ?? 200;
@@ -42,7 +44,7 @@ test('a cell has its time, with a mark if that is uncertain', () => {
 });
 
 test('every case but the controls occurs once, beside cases of the same work', () => {
-  const ids = scoresIn(boardOf(locks).blocks).map(({ row }) => row.cell.id);
+  const ids = scoresIn(boardOf(locks).tables).map(({ row }) => row.cell.id);
   expect(ids.sort()).toEqual(locks.cells.flatMap(({ id, subject }) => (subject === 'exchange' ? [] : id)).sort());
   for (const { scores } of rowsOf(locks)) {
     const cells = scores.map(({ row }) => row.cell);
@@ -53,7 +55,7 @@ test('every case but the controls occurs once, beside cases of the same work', (
 
 test('the worst case of the recommended object is among the workloads that it ran', () => {
   expect(boardOf(locks).worst).toMatchObject({
-    row: { name: '2 threads, 100 ns inside, 1 µs outside' },
+    row: { name: '100 ns inside, 1 µs outside' },
     score: { strategy: 'mutex()', ratio: expect.closeTo(7) },
     workloads: locks.cells.filter(({ subject }) => subject === 'mutex()').length,
   });
@@ -86,10 +88,22 @@ test.each(['ringbuf', 'pinning', 'false-sharing'])('%s has no scoreboard', (lab)
 });
 
 test('with 192 CPUs, sweeps are thinned, names are unique, and the headline stays', () => {
-  const machine = { shape: { packages: 4, coresPerL3: 24, threadsPerCore: 2 } };
+  const machine = {
+    ...SWEEPS,
+    sections: [
+      ...SWEEPS.sections,
+      'section-length',
+      'scaling',
+      'uncontended',
+      'crowded',
+      'handover',
+      'choosing-oversubscribed',
+    ],
+    shape: { packages: 4, coresPerL3: 24, threadsPerCore: 2 },
+  };
   const { record } = inventedScreen('locks', machine, (subject) => (subject === 'ticket' ? 900 : 100));
   const names = rowsOf(record).map(({ name, fastest }) => `${fastest.cell.backend} ${name}`);
-  expect(boardOf(record).omitted).toBeGreaterThan(0);
+  expect(boardOf(record).tables[0].notes.join()).toMatch(/sections below show \d+ more workloads/);
   expect(names.length).toBeLessThanOrEqual(28);
   expect(new Set(names).size).toBe(names.length);
   expect(headlineCases(record).map((id) => boardOf(record).cases.has(id))).toEqual([true, true]);

@@ -50,7 +50,7 @@ test('the page and the slide open with the declared table, which has the recomme
   const { page, table: slide } = await renderReport(locks, SOURCE);
   const [opening] = /<h1.*?<h2/s.exec(page)!;
   const [figure] = /<figure.*?<\/figure>/s.exec(opening)!;
-  const [groups, heads, ...rows] = figure.match(/<tr.*?<\/tr>/gs)!.map((row) => row.split(/<.*?>/).filter(Boolean));
+  const [groups, heads, ...rows] = figure.match(/<tr.*?<\/tr>/gs)!.map((row) => row.split(/<.*?> ?/).filter(Boolean));
   // Only a shade needs the mark for a row that is not clearly slower.
   const marked = (value: string) => (value === '~150 ns' ? `${value}†` : value);
   const transposed = declared.heads.map((head, at) => [head, ...declared.rows.map(({ values }) => marked(values[at]))]);
@@ -62,7 +62,7 @@ test('the page and the slide open with the declared table, which has the recomme
   expect(/id="choice".*?<\/section>/s.exec(page)![0]).not.toContain('class="board"');
 
   expect(slide!.table.rows.map(({ name, values }) => [name, ...values])).toEqual(transposed);
-  expect(slide!.shading!.shades[0]).toEqual([1, 1, 0, 6, 4, 0, 0, 0, 0]);
+  expect(slide!.table.rows[0].styles!.map(({ shade }) => shade)).toEqual([1, 1, 0, 6, 4, 0, 0, 0, 0]);
 });
 
 test('a broken lock is marked in the declared table, and does not win', () => {
@@ -72,7 +72,7 @@ test('a broken lock is marked in the declared table, and does not win', () => {
     cells: run.cells.map((cell) => (cell.subject === 'tas' && cell.threads > 1 ? { ...cell, checks } : cell)),
   });
   const { record } = inventedScreen('locks', { shape: {} }, (name) => (name === 'tas' ? 10 : 100), withBrokenTas);
-  const [{ rows }] = boardOf(record)!.blocks;
+  const [{ rows }] = boardOf(record)!.tables;
   const standings = rows.map(({ scores }) => scores.find(({ strategy }) => strategy === 'tas')?.standing);
   expect(standings).toEqual(['best', ...Array(5).fill('invalid')]);
 });
@@ -87,8 +87,8 @@ test.each(['waiting', 'replication'])('%s ranks nothing by time, also in older f
 });
 
 test('workloads have distinct names without the number of a variant, and a single one has no worst case', () => {
-  const { blocks } = boardOf(runOf('delegation', () => 100))!;
-  const names = blocks[0].rows.map(({ name, fastest }) => `${fastest.cell.backend} ${name}`);
+  const { tables } = boardOf(runOf('delegation', () => 100))!;
+  const names = tables[0].rows.map(({ name, fastest }) => `${fastest.cell.backend} ${name}`);
   expect(new Set(names).size).toBe(names.length);
   expect(names.join()).not.toMatch(/operation \d/);
   expect(boardOf(runOf('structures', () => 100))!.worst).toBeUndefined();

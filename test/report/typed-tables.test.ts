@@ -50,7 +50,7 @@ describe('a column of waits in a shaded table', async () => {
   });
 
   test('is shaded by its own values, and a count is not shaded', () => {
-    const [{ rows }] = scoreboardOf(record, shownSummaries(record))!.blocks;
+    const [{ rows }] = scoreboardOf(record, shownSummaries(record))!.tables;
     const shadesOf = (name: string) =>
       rows.map(({ scores }) => scores.find(({ strategy }) => strategy === name)?.shade);
     expect(shadesOf('adaptive')).toEqual([0, 0, 4, null]);

@@ -1,28 +1,54 @@
 /** The tables of a comparison on its page. */
 import type { Content, Html } from '../../io/html/html.ts';
-import { renderMachineBoards } from '../../report/page/scoreboard.ts';
+import { FirstMention } from '../../report/page/first-mention.ts';
 import { renderTable } from '../../report/page/table.ts';
+import { declaredNotes, declaredRows } from '../../report/scoreboard/declared-rows.ts';
+import { shadedTable } from '../../report/scoreboard/shaded-table.ts';
 import { type ShownTable, withIntervals } from '../../results/values/shown-table.ts';
+import { summarize } from '../../results/values/summary.ts';
+import { workloadsOf } from '../../results/values/workloads.ts';
 import type { ComparedLab } from '../layouts.ts';
 import type { LabComparison } from '../schema.ts';
-import { sideHeading } from './figures.ts';
+import { sideLabel } from '../words.ts';
 
 /** With more machines, the table of winners stands alone. */
 const MAX_SHADED_MACHINES = 4;
+const WINNER_NOTE =
+  '≠ marks a workload whose best strategy differs between the machines, and a frame marks each machine’s winner.';
 
 export function renderWithIntervals(table: ShownTable): Html {
   return renderTable(withIntervals(table));
 }
 
-/** Renders the lab's shaded table once for each machine, if it has one. */
+/** Renders the lab's shaded table once for each machine, with equal rows and columns, if it has one. */
 export function renderShadedTables({ shaded, workloads }: ComparedLab, comparison: LabComparison): Content {
   if (shaded.length === 0 || shaded.length > MAX_SHADED_MACHINES || workloads.length === 0) return null;
   const shown = workloads.filter(({ workload }) => shaded.some((values) => values?.table.heads.includes(workload)));
-  const machines = shaded.map((values, side) => ({
-    values,
-    heading: sideHeading(comparison, side),
-    winners: shown.map(({ verdict, sides }) => (verdict === 'differs' ? sides[side]?.best : undefined)),
-  }));
-  const rows = shown.map(({ workload, verdict }) => ({ name: workload, differs: verdict === 'differs' }));
-  return renderMachineBoards(rows, machines);
+  const strategies = shaded.flatMap((values) => values?.table.rows ?? []);
+  const first = new FirstMention([]);
+  return shaded.map((values, side) => {
+    if (values === undefined) return null;
+    const { record, table } = values;
+    const summaries = summarize(record);
+    const measured = declaredRows(record, table, summaries, workloadsOf(record, summaries));
+    if (measured === undefined) return null;
+
+    const rows = shown.map(({ workload, verdict, sides }) => {
+      const scores = measured.find(({ name }) => name === workload)?.scores ?? [];
+      if (verdict !== 'differs') return { name: workload, scores, winners: [] };
+      return {
+        name: `≠\u00a0${workload}`,
+        scores,
+        winners: scores.filter(({ strategy }) => strategy === sides[side]?.best),
+      };
+    });
+    const own = shadedTable(record, {
+      title: `${sideLabel(comparison.sides[side])}: ${table.title}`,
+      rows,
+      strategies,
+      notes: declaredNotes(record, table),
+      frames: { scores: rows.flatMap(({ winners }) => winners), note: WINNER_NOTE },
+    });
+    return renderTable({ ...own, notes: [first.unsaid(own.notes.join(' '))] });
+  });
 }

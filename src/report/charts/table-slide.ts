@@ -1,8 +1,9 @@
 /** A slide with a headline and its table, in which the compared values stand out. */
 import { PAPER } from '../../io/html/page-colours.ts';
-import type { OverviewTable } from '../../results/format/schema.ts';
 import { barScaleText } from '../../results/values/bar-scale.ts';
 import { barScale, captionWithNotes } from '../../results/values/overview-table.ts';
+import { columnGroups, printedValues, type ShownTable } from '../../results/values/shown-table.ts';
+import { SHADES_TITLE, shadeLabels } from './shades.ts';
 import { type Context, drawSlide } from './slide.ts';
 import {
   CONTENT_PX,
@@ -21,20 +22,9 @@ import { barKey, type Compared, type TableBar, tableBars } from './table-bars.ts
 export interface TableSlide {
   readonly headline: string;
   readonly cause: string;
-  readonly table: OverviewTable;
+  readonly table: ShownTable;
   readonly compared: Compared;
   readonly origin: string;
-  readonly shading?: Shading;
-}
-
-interface Shading {
-  /** By row and column, the n of the page's `--shade-n`. */
-  readonly shades: readonly (readonly (number | null)[])[];
-  /** Headings above neighbouring columns. */
-  readonly groups: readonly { readonly name: string; readonly span: number }[];
-  readonly keyTitle: string;
-  /** By shade. */
-  readonly keyLabels: readonly string[];
 }
 
 type Box = readonly [x: number, y: number, width: number, height: number];
@@ -63,23 +53,17 @@ const SMALL = 0.75;
 
 export function drawTableSlide(slide: TableSlide): Buffer {
   return drawSlide((context) => {
-    const { headline, cause, table, origin } = slide;
-    const notes = [`${keyOf(slide)} ${captionWithNotes(table)}`, origin];
+    const { headline, cause, table, compared, origin } = slide;
+    const notes = [`${barKey(table, tableBars(table, compared))} ${captionWithNotes(table)}`, origin];
     const { top: titleEnd, bottom: notesTop } = drawFrame(context, { headline, cause, title: table.title, notes });
-    const top = titleEnd + (slide.shading?.groups.length ? 2 : 1) * HEADS_PX;
-    if (slide.shading === undefined) {
+    const top = titleEnd + (columnGroups(table).length > 0 ? 2 : 1) * HEADS_PX;
+    if (shadeLabels(table).length === 0) {
       drawTable(context, slide, top, notesTop - GAP_PX);
       return;
     }
-    drawShadedTable(context, slide, slide.shading, top, notesTop - HEADS_PX - GAP_PX / 2);
-    drawKey(context, slide.shading, notesTop - HEADS_PX);
+    drawShadedTable(context, table, top, notesTop - HEADS_PX - GAP_PX / 2);
+    drawKey(context, table, notesTop - HEADS_PX);
   });
-}
-
-function keyOf({ table, compared, shading }: TableSlide): string {
-  if (shading === undefined) return barKey(table, tableBars(table, compared));
-  const isOutlined = table.rows.some(({ cells }) => compared.cells.some((id) => cells.includes(id)));
-  return isOutlined ? 'A frame marks each value that the text compares.' : '';
 }
 
 /** @param top - the upper edge of the first row, above which the heads stand. */
@@ -100,7 +84,8 @@ function drawTable(context: Context, { table, compared }: TableSlide, top: numbe
   for (const [at, head] of table.heads.entries()) write(context, head, ends[at], headY, { ...small, align: 'right' });
   if (bars.length > 0) write(context, barScaleText(barScale(table)), barsLeft, headY, small);
 
-  for (const [line, { name, detail = '', values, cells }] of table.rows.entries()) {
+  for (const [line, row] of table.rows.entries()) {
+    const { name, detail = '', cells } = row;
     const y = top + (line + 0.5) * rowPx;
     context.fillStyle = line === 0 ? GREY : RULE;
     context.fillRect(MARGIN_PX, Math.round(y - rowPx / 2), CONTENT_PX, 2);
@@ -112,20 +97,14 @@ function drawTable(context: Context, { table, compared }: TableSlide, top: numbe
     const indentPx = widthOf(context, name, nameStyle) + GAP_PX / 2;
     write(context, name, MARGIN_PX, y, nameStyle, namesPx);
     if (indentPx < namesPx) write(context, detail, MARGIN_PX + indentPx, y, small, namesPx - indentPx);
-    for (const [at, value] of values.entries())
+    for (const [at, value] of printedValues(row).entries())
       write(context, value, ends[at], y, { ...styleOf(cited.includes(at)), align: 'right' });
     if (bars.length > 0) drawBar(context, bars[line], barsLeft, y, sparePx - 1.5 * GAP_PX - labelPx, sizePx);
   }
 }
 
 /** The columns are equally wide, and their groups stand above their heads. */
-function drawShadedTable(
-  context: Context,
-  { table, compared }: TableSlide,
-  { shades, groups }: Shading,
-  top: number,
-  bottom: number,
-): void {
+function drawShadedTable(context: Context, table: ShownTable, top: number, bottom: number): void {
   const { heads, rows } = table;
   const rowPx = Math.min(MAX_ROW_PX, (bottom - top) / rows.length);
   const style: TextStyle = { sizePx: Math.min(TITLE.sizePx, 0.6 * rowPx), colour: INK };
@@ -135,7 +114,7 @@ function drawShadedTable(
   const head: TextStyle = { sizePx: 0.85 * style.sizePx, colour: INK, align: 'center' };
 
   let first = 0;
-  for (const { name, span } of groups) {
+  for (const { name, span } of columnGroups(table)) {
     write(context, name, leftOf(first + span / 2), top - 1.5 * HEADS_PX, { ...head, colour: MUTED }, span * columnPx);
     context.fillStyle = GREY;
     context.fillRect(leftOf(first) + CELL_GAP_PX, top - HEADS_PX, span * columnPx - 3 * CELL_GAP_PX, 2);
@@ -144,32 +123,33 @@ function drawShadedTable(
   for (const [at, name] of heads.entries())
     write(context, name, leftOf(at + 0.5), top - HEADS_PX / 2, { ...head, weight: 600 }, columnPx - CELL_GAP_PX);
 
-  for (const [line, { name, values, cells }] of rows.entries()) {
+  for (const [line, row] of rows.entries()) {
     const y = top + line * rowPx;
-    write(context, name, MARGIN_PX, y + (rowPx - CELL_GAP_PX) / 2, style);
-    for (const [at, value] of values.entries()) {
+    write(context, row.name, MARGIN_PX, y + (rowPx - CELL_GAP_PX) / 2, style);
+    for (const [at, value] of printedValues(row).entries()) {
+      const { shade, isFramed } = row.styles?.[at] ?? {};
       const box: Box = [leftOf(at), y, columnPx - CELL_GAP_PX, rowPx - CELL_GAP_PX];
-      drawCell(context, value, shades[line][at], box, style.sizePx);
-      if (compared.cells.includes(cells[at] ?? '')) drawOutline(context, box);
+      drawCell(context, value, shade, box, style.sizePx);
+      if (isFramed) drawOutline(context, box);
     }
   }
 }
 
-function drawKey(context: Context, { keyTitle, keyLabels }: Shading, top: number): void {
-  write(context, keyTitle, MARGIN_PX, top + GAP_PX / 2, FOOTNOTE);
-  let x = MARGIN_PX + widthOf(context, keyTitle, FOOTNOTE) + GAP_PX / 2;
-  for (const [shade, label] of keyLabels.entries()) {
+function drawKey(context: Context, table: ShownTable, top: number): void {
+  write(context, SHADES_TITLE, MARGIN_PX, top + GAP_PX / 2, FOOTNOTE);
+  let x = MARGIN_PX + widthOf(context, SHADES_TITLE, FOOTNOTE) + GAP_PX / 2;
+  for (const [shade, label] of shadeLabels(table).entries()) {
     const widthPx = widthOf(context, label, FOOTNOTE) + GAP_PX;
     drawCell(context, label, shade, [x, top, widthPx, GAP_PX], FOOTNOTE.sizePx);
     x += widthPx + CELL_GAP_PX;
   }
 }
 
-function drawCell(context: Context, text: string, shade: number | null, box: Box, sizePx: number): void {
+function drawCell(context: Context, text: string, shade: number | undefined, box: Box, sizePx: number): void {
   const [x, y, width, height] = box;
-  context.fillStyle = PAPER[shade === null ? '--paper' : `--shade-${shade}`];
+  context.fillStyle = PAPER[shade === undefined ? '--paper' : `--shade-${shade}`];
   context.fillRect(...box);
-  const colour = shade !== null && shade >= FIRST_DARK_SHADE ? PAPER['--paper'] : INK;
+  const colour = shade !== undefined && shade >= FIRST_DARK_SHADE ? PAPER['--paper'] : INK;
   write(
     context,
     text,
@@ -198,7 +178,7 @@ function drawBar(context: Context, bar: TableBar, x: number, y: number, longestP
 }
 
 /** Shrinks the text until the bars have their room. Without bars, the columns share the spare width. */
-function fitColumns(context: Context, table: OverviewTable, hasBars: boolean, sizePx: number): Columns {
+function fitColumns(context: Context, table: ShownTable, hasBars: boolean, sizePx: number): Columns {
   const { heads, rows, barColumn } = table;
   const large = (text: string): number => widthOf(context, text, { sizePx, weight: 600 });
   const small = (text: string): number => SMALL * large(text);

@@ -1,10 +1,10 @@
 /** A section's rows of the scoreboard, for a page that opens without one. */
 import { percent } from '../../io/quantity.ts';
-import { backendName } from '../../results/text/series-style.ts';
 import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
+import { MISSING_MARK } from '../../results/values/shown-table.ts';
 import { workloadsOf } from '../../results/values/workloads.ts';
 import { noChart, type View } from '../charts/view.ts';
-import { blockOf } from '../scoreboard/scoreboard.ts';
+import { scoredWorkloads } from '../scoreboard/scoreboard.ts';
 import { type Score, UNDECIDED_MARK } from '../scoreboard/scores.ts';
 
 export default {
@@ -13,10 +13,9 @@ export default {
   build(record, _section, summary) {
     const workloads = workloadsOf(record, [summary]);
     if (workloads.length === 0) return noChart('no two algorithms were compared');
-    const { strategies, rows } = blockOf(record, workloads);
-    const hasBothBackends = new Set(rows.map(({ fastest }) => fastest.cell.backend)).size > 1;
-    const texts = rows.map(({ name, fastest, scores }) => [
-      hasBothBackends ? `${name}, ${backendName(fastest.cell)}` : name,
+    const { strategies, rows } = scoredWorkloads(record, workloads);
+    const texts = rows.map(({ name, group, scores }) => [
+      group === undefined ? name : `${name}, ${group}`,
       ...strategies.map((strategy) => scoreText(scores.find((score) => score.strategy === strategy))),
     ]);
     return {
@@ -30,6 +29,6 @@ export default {
 } satisfies View;
 
 function scoreText(score: Score | undefined): string {
-  if (score === undefined) return '–';
+  if (score === undefined) return MISSING_MARK;
   return score.standing === 'best' ? `* ${score.text}` : score.text;
 }

@@ -11,6 +11,12 @@ export const MISSING_NOTE = 'A dash means that there is no measurement.';
 export interface ValueStyle {
   readonly tone?: 'good' | 'bad' | 'quiet' | undefined;
   readonly remark?: string | undefined;
+  /** The n of the page's `--shade-n`. */
+  readonly shade?: number | undefined;
+  readonly isFramed?: boolean | undefined;
+  readonly tooltip?: string | undefined;
+  /** The id of the section that has its details. */
+  readonly section?: string | undefined;
 }
 
 export interface ShownColumn extends TableColumn {
@@ -20,6 +26,10 @@ export interface ShownColumn extends TableColumn {
   readonly detail?: string | undefined;
   /** Its values are words, which are aligned left. */
   readonly isText?: true;
+  /** A heading above neighbouring columns. */
+  readonly group?: string | undefined;
+  /** The tooltip of its head. */
+  readonly description?: string;
 }
 
 export interface ShownRow extends Omit<TableRow, 'values'> {
@@ -28,6 +38,8 @@ export interface ShownRow extends Omit<TableRow, 'values'> {
   readonly styles?: readonly ValueStyle[];
   /** The terminal shows it only with `--verbose`. */
   readonly isInReportOnly?: boolean;
+  /** The id of a section on the same page. The row's name and values are links only if it is given. */
+  readonly section?: string | undefined;
 }
 
 export interface ShownTable extends Omit<OverviewTable, 'columns' | 'rows'> {
@@ -42,13 +54,13 @@ export interface ShownValue extends ValueStyle {
   readonly figure?: TableValue | undefined;
 }
 
-export interface ColumnValues extends Pick<ShownColumn, 'series' | 'detail' | 'isText'> {
+export interface ColumnValues extends Omit<ShownColumn, keyof TableColumn> {
   readonly head: string;
   /** One for each row; `null` is a missing value. */
   readonly values: readonly (ShownValue | null)[];
 }
 
-export type RowName = Pick<ShownRow, 'name' | 'detail' | 'group' | 'isInReportOnly' | 'isUnranked'>;
+export type RowName = Pick<ShownRow, 'name' | 'detail' | 'group' | 'isInReportOnly' | 'isUnranked' | 'section'>;
 
 export interface TableNotes {
   /** They explain marks, or prevent a misreading. The most important comes first. */
@@ -72,7 +84,7 @@ export function tableFromColumns<Name extends RowName>(
       values: values.map((value) => value?.text ?? null),
       cells: values.map((value) => value?.figure?.cells.at(0) ?? null),
       figures: values.map((value) => value?.figure ?? null),
-      styles: values.map((value) => ({ tone: value?.tone, remark: value?.remark })),
+      styles: values.map((value) => value ?? {}),
     };
   });
   const missing = hasMissingValues({ rows }) ? [MISSING_NOTE] : [];
@@ -89,6 +101,12 @@ export function tableFromColumns<Name extends RowName>(
     bars: 'none',
     barColumn: 0,
   };
+}
+
+/** Returns the headings above the columns, from the first column on, or none if all columns have the same. */
+export function columnGroups({ columns }: ShownTable): { name: string; span: number }[] {
+  const groups = [...Map.groupBy(columns, ({ group = '' }) => group)];
+  return groups.length > 1 ? groups.map(([name, { length }]) => ({ name, span: length })) : [];
 }
 
 export function printedValues({ values }: ShownRow): string[] {

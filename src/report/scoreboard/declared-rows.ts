@@ -1,24 +1,26 @@
-/** A lab's own table of strategies by workloads as a block of the scoreboard, with the lab's names and order. */
+/** A lab's own table of strategies by workloads as the rows of a shaded table, with the lab's names and order. */
+
+import { noisyNote } from '../../results/caveats/noisy-value.ts';
 import type { LabResult, OverviewTable } from '../../results/format/schema.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 import { type Workload, type WorkloadCase, workloadOf } from '../../results/values/workloads.ts';
-import type { Block, BoardRow } from './block.ts';
 import { type ColumnValue, marked, type Score, scoresOf, valueScores } from './scores.ts';
+import type { WorkloadRow } from './shaded-table.ts';
 
 /**
  * Returns nothing unless every column compares several strategies.
  *
  * @param workloads - all of the run. They supply the failed cases, which the lab's table leaves out.
  */
-export function declaredBlock(
+export function declaredRows(
   record: LabResult,
   table: OverviewTable,
   summaries: readonly SectionSummary[],
   workloads: readonly Workload[],
-): Block | undefined {
+): WorkloadRow[] | undefined {
   const sources = summaries.filter(({ section }) => table.sections?.includes(section.id));
   const measured = sources.flatMap(({ section, rows }) => rows.map((row): WorkloadCase => ({ ...row, section })));
-  const rows: BoardRow[] = [];
+  const rows: WorkloadRow[] = [];
   for (const [column, name] of table.heads.entries()) {
     const names = new Map(table.rows.map((row) => [row.cells[column], row.name]));
     const listed = [...names.keys()].flatMap((id) => measured.find(({ cell }) => cell.id === id) ?? []);
@@ -35,13 +37,12 @@ export function declaredBlock(
     const scores = isSpeed ? speedScores(record, workload, own) : valueScores(record, own, better);
     rows.push({ name, fastest: workload.ranked[0], scores });
   }
-  if (rows.length === 0) return undefined;
+  return rows.length > 0 ? rows : undefined;
+}
 
-  const byGroup = Map.groupBy(table.rows, ({ group = '' }) => group);
-  const declared = [...byGroup.values()].flat().map(({ name }) => name);
-  const scored = rows.flatMap(({ scores }) => scores.map(({ strategy }) => strategy));
-  const groups = [...byGroup].map(([name, { length }]) => ({ name, span: length }));
-  return { shared: [], strategies: [...new Set([...declared, ...scored])], rows, ...(groups.length > 1 && { groups }) };
+/** A shaded table has its own note on noisy values. */
+export function declaredNotes(record: LabResult, { caption, notes }: OverviewTable): string[] {
+  return [caption ?? [], notes].flat().filter((note) => note !== noisyNote(record));
 }
 
 /** The table may show speedups instead of times, which have their own noise. */
