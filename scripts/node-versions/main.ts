@@ -28,7 +28,7 @@ function test(node: string, sources: string): void {
   const env = { ...process.env, NODE_UNDER_TEST: node, NODE_OPTIONS: `--require ${polyfills}` };
   const steps = [
     { name: 'tests', program: process.execPath, args: ['node_modules/vitest/vitest.mjs', 'run'] },
-    { name: 'copy benchmark', program: node, args: ['bench/libraries.js', '--only', 'copies'] },
+    { name: 'copy benchmark', program: node, args: ['bench/programs/libraries.js', '--only', 'copies'] },
   ];
   for (const { name, program, args } of steps) {
     process.stdout.write(`\nNode.js ${version}: ${name}\n`);
