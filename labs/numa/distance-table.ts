@@ -45,7 +45,7 @@ export const BARRIER: Way = {
   section: 'distance-barrier',
   subject: 'dissemination',
   operation: 'A barrier crossing',
-  modelError: `The model overstates the barrier’s ratio, by ${BARRIER_DISTANCE_ERROR}x for two threads on an EPYC`,
+  modelError: `The model overstates the barrier’s ratio, by ${BARRIER_DISTANCE_ERROR}x for two threads on a Zen 3 EPYC`,
 };
 export const FIFO_LOCK: Way = {
   name: 'FIFO lock',

@@ -1,4 +1,4 @@
-/** The lock lab's table of three costs, from the gallery's run on the EPYC. */
+/** The lock lab's table of three costs, from the gallery's run on the Zen 3 EPYC. */
 import { readRun } from '../../src/cli/lab/gallery.ts';
 import { wrapWidth } from '../../src/io/text-width.ts';
 import { TIMES_OVERTAKEN } from '../../src/lab/conclude/longest-wait.ts';
@@ -12,7 +12,7 @@ import { withColumns } from '../../src/results/values/overview-table.ts';
 import { platformOf, recordLink } from './record-origin.ts';
 import { withRows } from './table-excerpt.ts';
 
-const RUN = 'reports/gallery/epyc-kvm-2c/locks.json';
+const RUN = 'reports/gallery/zen3-kvm-2c/locks.json';
 const OPTIONS = { columns: 80, colour: false };
 /** An unfair and a FIFO spinlock, an unfair lock that sleeps, and the library's lock. The README's text describes them. */
 const README_LOCKS: readonly string[] = ['tas', 'ticket', 'futex', 'mutex()'];
@@ -22,7 +22,7 @@ export async function renderLockCosts(): Promise<string> {
   const { record } = run;
   const table = costsTable(record);
   const caption = wrapWidth(overviewCaption(table, OPTIONS.columns), OPTIONS.columns);
-  const origin = [recordLink(run, record.lab.version), platformOf(record.machine), roundTripLabel(record)]
+  const origin = [recordLink(run, record.lab.version), `on the Zen 3 EPYC: ${platformOf(record.machine)}`, roundTripLabel(record)]
     .filter(Boolean)
     .join(', ');
   return ['```text', renderOverviewTable(table, OPTIONS), ...caption, '```', '', `${origin}.`].join('\n');

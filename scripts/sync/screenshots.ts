@@ -13,7 +13,7 @@ import { solvedStub } from '../../src/course/stub.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
 import { renderPage } from '../../src/report/page/page.ts';
-import { machineLocks } from './machine-comparison.ts';
+import { COMPARE_ARGUMENTS } from './machine-comparison.ts';
 import { medianRun, readHeadlineRuns } from './median-run.ts';
 
 const VIEWPORT = { width: 1280, height: 1000 };
@@ -41,8 +41,8 @@ export const SCREENSHOTS: readonly Screenshot[] = [
   },
   {
     name: 'comparison',
-    page: () => pageOfCommand((out) => ['compare', '--out', out, ...machineLocks()]),
-    parts: ['h1', ':nth-match(.board, 2)'],
+    page: () => pageOfCommand((out) => ['compare', '--out', out, ...COMPARE_ARGUMENTS]),
+    parts: ['h1', ':nth-match(.board, 3)'],
   },
   {
     name: 'core-to-core',

@@ -1,4 +1,4 @@
-/** `predict` agrees with each handout's own answers, on both machines of the gallery. */
+/** `predict` agrees with each handout's own answers, on each real machine of the gallery. */
 import { globSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -33,17 +33,23 @@ const UNMEASURED = [
 /** Their confidence intervals are wider than the tolerance. */
 const TOO_NOISY = ['false-sharing 5 more nanoseconds'];
 
-/** The first asks why machines differ in this order. For the second, a ring between near CPUs pays even for the shortest unit. */
-const MACHINE_DEPENDENT = ['counters 4', 'speedup 6 length with ring-per-worker'];
+/** The first two answers say why machines differ in this order. For the third, a ring between near CPUs pays even for the shortest unit. */
+const MACHINE_DEPENDENT = ['counters 4', 'ringbuf 7 throughput', 'speedup 6 length with ring-per-worker'];
 
 /** The Xeon's run has no section that times every acquisition. */
 const ONLY_ON_EPYC = ['locks 5 ticket', 'locks 5 futex'];
 
-const MACHINES = ['xeon-kvm-2c', 'epyc-kvm-2c'];
+const MACHINES = ['xeon-kvm-2c', 'zen3-kvm-2c'];
+/** It has runs of only some labs. */
+const PARTIAL_MACHINE = 'zen5-kvm-2c';
 
 describe.for(labsWithQuestions())('%s', (lab) => {
-  test.for(MACHINES)('predict accepts a value within each key on %s', async (machine) => {
-    const [path] = globSync(`reports/gallery/${machine}/${lab}.json*`, { cwd: PROJECT });
+  const pathOn = (machine: string): string | undefined =>
+    globSync(`reports/gallery/${machine}/${lab}.json*`, { cwd: PROJECT }).at(0);
+  const machines = pathOn(PARTIAL_MACHINE) ? [...MACHINES, PARTIAL_MACHINE] : MACHINES;
+
+  test.for(machines)('predict accepts a value within each key on %s', async (machine) => {
+    const path = pathOn(machine);
     // A new lab is not in the gallery yet.
     const record = path ? readResult(readResultFile(join(PROJECT, path))) : recordedRun(lab);
     const rounds = await handoutRounds(lab);

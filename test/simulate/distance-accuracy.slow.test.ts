@@ -1,4 +1,4 @@
-/** What the labs and the manual say about simulated distances agrees with the gallery's EPYC. */
+/** What the labs and the manual say about simulated distances agrees with the gallery's Zen 3 EPYC. */
 import { expect, test } from 'vitest';
 import { compareDistances, errorOf, renderDistanceAccuracy } from '../../scripts/sync/distance-accuracy.ts';
 import { discover } from '../../src/kernel/registry.ts';

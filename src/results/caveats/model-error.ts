@@ -36,7 +36,7 @@ export const MODEL_ERRORS = {
 /** The speedup that counts as clear. Each exceeds the typical error of its kind; `distance` is for ratios of far over near. */
 export const MODEL_MARGIN = { usual: 1.6, rings: 2.9, distance: 1.5 } as const;
 
-/** The dissemination barrier's simulated ratio of far over near is this many times that of the gallery's EPYC. */
+/** The dissemination barrier's simulated ratio of far over near is this many times that of the gallery's Zen 3 EPYC. */
 export const BARRIER_DISTANCE_ERROR = 2.7;
 
 /** A simulation whose time misses the run's by more was in another state, such as lockstep. Ordinary ones miss it by up to 1.7x. */
