@@ -10,6 +10,8 @@ export const MAX_DATA_BYTES = 256 * MIB;
 export const MAX_TEXT_BYTES = 32 * MIB;
 /** An algorithm in the dialect, or the answer to an exercise. */
 export const MAX_SOURCE_BYTES = MIB;
+/** The progress and the written answers in a download of the course's page. */
+export const MAX_PAGE_STATE_BYTES = 16 * MIB;
 
 /** Code that walks a value recursively overflows the stack at a few thousand levels. */
 export const MAX_JSON_DEPTH = 100;

@@ -1,5 +1,5 @@
 /** The course's page loses none of a student's work, and leaves none for the next student. */
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import type { Locator, Page } from 'playwright-core';
@@ -140,6 +140,13 @@ describeInBrowser("work on the course's page", ({ folder, visit }) => {
       expect.soft(await page.locator('.prose a[href="#lesson/0"]').count()).toBe(1);
       await grade(page, tokenRing(''));
       expect(await page.locator('.rungs .fail p').textContent()).toMatch(/^Required: /);
+    });
+  });
+
+  test('a file that is too large is rejected with the limit', LONG, async () => {
+    writeFileSync(path('0.1-pass-it-on.ts'), Buffer.alloc(2 ** 21, ' '));
+    await visit(`${first}#0.1`, {}, async (page) => {
+      expect(await load(page, path('0.1-pass-it-on.ts'))).toContain('found 2 MiB where the limit is 1 MiB');
     });
   });
 

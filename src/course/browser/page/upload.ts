@@ -2,6 +2,7 @@
 
 import { unzipSync } from 'fflate';
 import { listed } from '../../../io/counted.ts';
+import { MAX_PAGE_STATE_BYTES, MAX_SOURCE_BYTES, sizeAboveLimit } from '../../../io/limits.ts';
 import { decodeText, UnreadableFile } from '../../../io/user-file.ts';
 import { isNamedFor, isWorkspaceFile, SOURCE } from '../../grade/file-names.ts';
 import { NAME_KEY, stateIn } from '../../written-answers.ts';
@@ -15,9 +16,6 @@ import { workOn } from './work.ts';
 const UNZIPPED_STATE = /^page[^/]*\.json$/i;
 /** A download's files begin with their ids, also for a teacher's own exercise of another week, which this page does not know. */
 const LEADING_ID = /^(\d+(?:\.\d+)+|[^-]+(?=-exercise\.ts$))-.+\.ts$/;
-/** As for `exercise grade`. */
-const MAX_SOURCE_BYTES = 2 ** 20;
-const MAX_STATE_BYTES = 2 ** 24;
 const DAMAGED_STATE = 'The progress in this download is damaged. Run each exercise again to restore it.';
 
 interface Source {
@@ -79,9 +77,8 @@ async function contentsOf(file: File, course: CourseData): Promise<Contents> {
   for (const [path, bytes] of entries) {
     const name = path.slice(path.lastIndexOf('/') + 1);
     const id = exerciseIdOf(name, course);
-    const text = bytes && textOf(bytes);
-    if (text === null) notes.push(`${name} is too large.`);
-    else if (text instanceof UnreadableFile) notes.push(`${name} was not loaded: found ${text.message}; ${text.fix}.`);
+    const text = bytes instanceof UnreadableFile ? bytes : textOf(bytes);
+    if (text instanceof UnreadableFile) notes.push(`${name} was not loaded: found ${text.message}; ${text.fix}.`);
     else if (path.endsWith(STATE)) {
       const state = stateIn(text);
       if (state === null) notes.push(DAMAGED_STATE);
@@ -105,23 +102,26 @@ function preferredSources(candidates: readonly Source[], name: string | undefine
   return inWorkspace.length > 0 ? inWorkspace : candidates;
 }
 
-/** `null` in place of the bytes: the file is too large. */
-async function entriesOf(file: File): Promise<[path: string, bytes: Uint8Array | null][]> {
-  const isSmall = (path: string, size: number): boolean =>
-    size <= (path.endsWith(STATE) ? MAX_STATE_BYTES : MAX_SOURCE_BYTES);
+async function entriesOf(file: File): Promise<[path: string, bytes: Uint8Array | UnreadableFile][]> {
   const path = UNZIPPED_STATE.test(file.name) ? STATE : file.name;
   if (path === STATE || SOURCE.test(path))
-    return [[path, isSmall(path, file.size) ? new Uint8Array(await file.arrayBuffer()) : null]];
-  const large: [string, null][] = [];
+    return [[path, tooLarge(path, file.size) ?? new Uint8Array(await file.arrayBuffer())]];
+  const large: [string, UnreadableFile][] = [];
   const unpacked = unzipSync(new Uint8Array(await file.arrayBuffer()), {
     filter({ name, originalSize }) {
       // macOS adds a hidden `._` file for each one that it packs.
       if (!(SOURCE.test(name) || name.endsWith(STATE)) || /(?:^|\/)\._/.test(name)) return false;
-      if (!isSmall(name, originalSize)) large.push([name, null]);
-      return isSmall(name, originalSize);
+      const fault = tooLarge(name, originalSize);
+      if (fault) large.push([name, fault]);
+      return fault === null;
     },
   });
   return [...Object.entries(unpacked), ...large];
+}
+
+function tooLarge(path: string, bytes: number): UnreadableFile | null {
+  const maxBytes = path.endsWith(STATE) ? MAX_PAGE_STATE_BYTES : MAX_SOURCE_BYTES;
+  return bytes > maxBytes ? new UnreadableFile(sizeAboveLimit(bytes, maxBytes), { fix: 'shorten it' }) : null;
 }
 
 /** With the line breaks that the editor uses. */
