@@ -27,7 +27,7 @@ function needsCompiler(path: string, text: string): boolean {
 }
 
 /** Sucrase keeps line numbers, and needs no child process, which the grading of a class forbids. */
-function compiled(text: string): string {
+export function compiled(text: string): string {
   const { transform } = createRequire(import.meta.url)('sucrase') as typeof import('sucrase');
   try {
     return transform(text, { transforms: ['typescript'], disableESTransforms: true }).code;

@@ -137,3 +137,9 @@ test('play --file gets its counterexample from the isolated process', LONG, asyn
   expect(played.code, played.text).toBe(0);
   expect(readFileSync(join(root, 'bob.html'), 'utf8')).not.toContain('crosscore-grade-');
 });
+
+test("a student's file that is nested too deeply gets a message that says so", LONG, async () => {
+  const root = temporaryFolder({ 'deep.ts': `export default ${'['.repeat(100_000)}${']'.repeat(100_000)};` });
+  const { code, text } = await crosscore(root, 'exercise', '0.1', '--file', 'deep.ts');
+  expect({ code, text }).toEqual({ code: 4, text: expect.stringMatching(/nested\s+too\s+deeply/) });
+});

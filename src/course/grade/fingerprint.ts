@@ -4,7 +4,7 @@
  */
 import { tokenizer, tokTypes } from 'acorn';
 import { KernelSyntaxError } from '../../kernel/dialect/source.ts';
-import { toJavaScript } from '../to-javascript.ts';
+import { compiled } from '../to-javascript.ts';
 
 const RUN_TOKENS = 12;
 /** Formatters add and remove these. */
@@ -22,7 +22,8 @@ export function fingerprintOf(text: string): Set<string> {
 
 function tokensOf(text: string): string[] {
   try {
-    const { stripped } = toJavaScript('submission.ts', text);
+    // After one file that is nested too deeply, Node's own type stripper would reject those of all other students.
+    const stripped = compiled(text);
     const tokens = [...tokenizer(stripped, { ecmaVersion: 'latest', sourceType: 'module' })];
     return tokens.flatMap(({ type, start, end }, at) => {
       const word = stripped.slice(start, end);

@@ -57,7 +57,9 @@ function stripTypes(text: string): string {
   try {
     return stripTypeScriptTypes(text, { mode: 'strip' });
   } catch (error) {
-    const { message, stack = '' } = error as Error;
+    const { code, message, stack = '' } = error as NodeJS.ErrnoException;
+    // This is how Node.js reports that its parser has overflowed its stack.
+    if (code === 'ERR_INTERNAL_ASSERTION') throw new KernelSyntaxError('it is nested too deeply for Node.js', 1, 1);
     throw new KernelSyntaxError(message, Number(/^:(\d+)\n/.exec(stack)?.[1] ?? 1), 1); // the stack begins with the line
   }
 }

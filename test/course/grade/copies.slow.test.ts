@@ -66,3 +66,10 @@ test('an exercise of a few lines is not checked', async () => {
     tooShort: ['0.1'],
   });
 });
+
+test("files that are nested too deeply do not hide the other students' copies", async () => {
+  // Each overflow costs Node's type stripper a part of its stack, so it takes several to break it.
+  const deep = Array.from({ length: 5 }, (_, at) => [`deep${at}`, `${'['.repeat(9000)}${at}${']'.repeat(9000)};`]);
+  const { copies } = await copiesOf('1.1', (solution) => ({ ...Object.fromEntries(deep), bob: `${solution} // Bob` }));
+  expect(copies).toMatchObject([{ students: ['bob'], ofSolution: true }]);
+});
