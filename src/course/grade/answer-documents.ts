@@ -17,17 +17,23 @@ const WITHOUT_ANSWERS: readonly RegExp[] = [
 /** Each of these matches a file that shows a folder to be a checkout or a template repository. The match is that folder. */
 const CHECKOUT = /^(?:.*\/)?(?=src\/cli\/crosscore\.mjs$)/;
 const TEMPLATE = /^(?:.*\/)?(?=(?:handouts\/\d[^/]*\.md|exercises\/[^/]+\/exercise\.ts)$)/;
+/** The folder of a teacher's own exercise in a template repository. Those of a checkout are below `labs`. */
+const OWN_EXERCISE = /^(?!(?:.*\/)?labs\/)(?:.*\/)?exercises\/[^/]+\/(?=exercise\.ts$)/;
 
 const TEMPLATE_FILE = /^(?:README\.md$|handouts\/(?:figures\/|\d[^/]*\.md$)|exercises\/[^/]+\/README\.md$)/;
 
-/** Returns their paths below the folder of the class. What was handed out counts only if it is a handout and has changed. */
+/** Returns their paths below the folder of the class. What was handed out counts only if it has changed. */
 export function answerDocuments({ files }: Student): string[] {
   const roots = (marker: RegExp): string[] => [...new Set(files.flatMap(({ path }) => marker.exec(path)?.[0] ?? []))];
   const checkouts = roots(CHECKOUT);
   const templates = roots(TEMPLATE);
+  const ownExercises = roots(OWN_EXERCISE);
+  const isInTemplate = (path: string): boolean =>
+    ownExercises.some((folder) => path.startsWith(folder)) ||
+    relativePaths(templates, path).some((relative) => TEMPLATE_FILE.test(relative));
   const isHandedOut = ({ path, isEditedHandout = false }: StudentFile): boolean =>
     relativePaths(checkouts, path).some((relative) => isCheckoutFile(relative, isEditedHandout)) ||
-    (!isEditedHandout && relativePaths(templates, path).some((relative) => TEMPLATE_FILE.test(relative)));
+    (!isEditedHandout && isInTemplate(path));
   return files
     .filter(({ content, written }) => content === null && written === undefined)
     .filter(({ path }) => !WITHOUT_ANSWERS.some((pattern) => pattern.test(path)))

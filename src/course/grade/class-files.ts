@@ -8,7 +8,7 @@ import { PROJECT } from '../../io/paths.mjs';
 import { UnreadableFile } from '../../io/user-file.ts';
 import type { FoundExercise } from '../find.ts';
 import type { Written } from '../written-answers.ts';
-import { HANDOUT, isEditedHandout } from './edited-handouts.ts';
+import { HANDOUT, isEditedCopy, isEditedHandout, teachersPath } from './edited-handouts.ts';
 import { isNamedFor, SOURCE, withoutExercise } from './file-names.ts';
 import { areFromCanvas, platformName } from './platform-names.ts';
 import { isWrittenFile, readWritten } from './written-files.ts';
@@ -22,7 +22,7 @@ export interface StudentFile {
   readonly content: Buffer | UnreadableFile | null;
   /** Only for a file with written answers. `null`: it is damaged. */
   readonly written?: Written | null | undefined;
-  /** It has the path of a handout, but not its text. */
+  /** It has the path of a handout or of another file of the teacher, but not its content. */
   readonly isEditedHandout?: boolean | undefined;
 }
 
@@ -96,18 +96,26 @@ async function entriesIn(root: string, exercises: readonly FoundExercise[]): Pro
     entries.push({ parts, origin: parts.join('/'), content, written });
   };
   const isSource = (path: string): boolean => SOURCE.test(path) && !isPartOfCrosscore(partsOf(path));
-  const isWanted = (path: string): boolean => isSource(path) || isWrittenFile(basename(path)) || HANDOUT.test(path);
+  const originalOf = (path: string): string | undefined =>
+    isSource(path) ? undefined : teachersPath(partsOf(path).join('/'), exercises);
+  const isWanted = (path: string): boolean =>
+    isSource(path) || isWrittenFile(basename(path)) || HANDOUT.test(path) || originalOf(path) !== undefined;
   /** By the innermost archive: a small one can unpack to any size. */
   const unpackedBytes = new Map<string, number>();
   for await (const { path, content } of handedIn(root, (skipped) => add(skipped, null), isWanted)) {
+    const parts = partsOf(path);
+    const origin = parts.join('/');
     if (HANDOUT.test(path)) {
-      const parts = partsOf(path);
-      const origin = parts.join('/');
       entries.push({ parts, origin, content: null, isEditedHandout: isEditedHandout(origin, content, exercises) });
       continue;
     }
     if (isWrittenFile(basename(path))) {
       add(path, null, readWritten(basename(path), content));
+      continue;
+    }
+    const original = originalOf(path);
+    if (original !== undefined) {
+      entries.push({ parts, origin, content: null, isEditedHandout: isEditedCopy(content, original) });
       continue;
     }
     const [zip = path] = /^.*\.(?:zip|tar|t?gz)(?=\/)/i.exec(path) ?? [];

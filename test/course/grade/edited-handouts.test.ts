@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { answerDocuments } from '../../../src/course/grade/answer-documents.ts';
 import { classFiles } from '../../../src/course/grade/class-files.ts';
@@ -20,8 +21,8 @@ const HANDED_OUT = {
   } as Record<string, string>,
 };
 
-async function flagged(files: Record<string, string>): Promise<string[]> {
-  const { students } = await classFiles(temporaryFolder(files), EXERCISES, true);
+async function flagged(files: Record<string, string>, exercises = EXERCISES): Promise<string[]> {
+  const { students } = await classFiles(temporaryFolder(files), exercises, true);
   return answerDocuments(students[0]);
 }
 
@@ -38,4 +39,15 @@ test.for([
 test("a template's README may name another version of Node.js", async () => {
   const readme = HANDED_OUT.template['README.md'].replace(/You need .*/, 'You need Node.js 22.15 or newer.');
   expect(await flagged({ ...HANDED_OUT.template, 'README.md': readme })).toEqual([]);
+});
+
+test("a file of the teacher's own exercise is flagged only if the student has changed or added it", async () => {
+  const [figure, sheet, added] = ['img/figure.svg', 'sheet.txt', 'mine.txt'].map(
+    (name) => `exercises/20.1-own/${name}`,
+  );
+  const files = { 'exercises/20.1-own/exercise.ts': '', [figure]: '<svg/>\n', [sheet]: 'Hops:\n' };
+  const own = { ...EXERCISES[0], name: '20.1-own', folder: join(temporaryFolder(files), 'exercises/20.1-own') };
+  expect(await flagged({ ...files, [figure]: '<svg/>\r\n' }, [own])).toEqual([]);
+  expect(await flagged({ ...files, [sheet]: 'Hops: 32\n', [added]: '32' }, [own])).toEqual([added, sheet]);
+  expect(await flagged(files)).toEqual([]);
 });

@@ -4,10 +4,11 @@ import { expect, test } from 'vitest';
 import type { FoundExercise } from '../../../src/course/find.ts';
 import { classFiles } from '../../../src/course/grade/class-files.ts';
 import { type Submitted, submissionOf } from '../../../src/course/grade/submission.ts';
+import { PROJECT } from '../../../src/io/paths.mjs';
 import { folderWith, type Tree, tarOf, zipOf } from './tree.ts';
 
 const ALL = ['3.1-reliable-link', '13.1-units-per-worker'].map(
-  (name) => ({ name, exercise: { id: name.split('-')[0] } }) as FoundExercise,
+  (name) => ({ name, folder: join(PROJECT, 'labs', name), exercise: { id: name.split('-')[0] } }) as FoundExercise,
 );
 const FILE = '3.1-reliable-link.ts';
 const [A, B] = ["export default 'a';", "export default 'b';"];
