@@ -21,13 +21,13 @@ describeInBrowser("a lab on the course's page", ({ folder, visit }) => {
   test.for([
     ['locks', [/^Contended.*: Fairness/]],
     ['structures', [/^Queue: Throughput/]],
-    ['counters', [/Throughput/, /^Lost updates/]],
+    ['counters', [/Throughput/, /^Lost updates/, /^Retries/]],
     ['numa', [/^Random load/, /^Memory latency/, /^Contended by two nodes/, /^Near and far/]],
     ['litmus', [/^Plain data under an atomic flag/]],
   ] as const)('%s shows the figures that its handout names', LONG, async ([lab, titles]) => {
     await visit(`${address}#lab/${lab}`, { bypassCSP: true, viewport: { width: 400, height: 800 } }, async (page) => {
       await revealAll(page);
-      const shown = await page.locator('.round h3').allTextContents();
+      const shown = await page.locator('.round h3, .discussion h3').allTextContents();
       expect(shown).toEqual(expect.arrayContaining(titles.map((title) => expect.stringMatching(title))));
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(400);
       expect(await violationsOf(page)).toEqual([]);
