@@ -1,7 +1,7 @@
 /** What is known about the file that a write would replace, and its backup. */
 import { constants, copyFileSync, lstatSync, readFileSync, statSync } from 'node:fs';
 import { basename, extname } from 'node:path';
-import { type FileFormat, isUnedited } from './file-formats.ts';
+import { checksumOf, type FileFormat, isUnedited } from './file-formats.ts';
 import { MAX_DATA_BYTES } from './limits.ts';
 import { printable } from './printable.ts';
 
@@ -17,6 +17,12 @@ export function originOf(path: string, format?: FileFormat): Origin {
   const bytes = stats.size > MAX_DATA_BYTES ? Buffer.alloc(0) : readFileSync(path);
   if (isUnedited(bytes, format)) return 'unedited';
   return format.mark === undefined || format.mark.test(bytes.toString('latin1')) ? 'unknown' : 'foreign';
+}
+
+/** Whether a page has the checksum of a file whose own format has no room for one. The file is then unedited. */
+export function hasChecksumIn(path: string, page: string): boolean {
+  const isReadable = (file: string): boolean => originOf(file) === 'unknown' && statSync(file).size <= MAX_DATA_BYTES;
+  return isReadable(path) && isReadable(page) && readFileSync(page).includes(checksumOf(readFileSync(path)));
 }
 
 export function haveSameContent(one: string, other: string): boolean {

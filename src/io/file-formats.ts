@@ -38,8 +38,12 @@ export const LOG: FileFormat = {
   added: /\n# crosscore sha256:\w{64}\n$/,
 };
 
+export function checksumOf(content: Buffer | string): string {
+  return `crosscore sha256:${createHash('sha256').update(content).digest('hex')}`;
+}
+
 export function withChecksum(content: Buffer, format: FileFormat): Buffer {
-  return format.add(content, `crosscore sha256:${createHash('sha256').update(content).digest('hex')}`);
+  return format.add(content, checksumOf(content));
 }
 
 /** Whether a file is exactly as `withChecksum` made it. */

@@ -48,6 +48,16 @@ describe('the answer', () => {
     expect(paragraphs[0]).toMatch(/^m1 is 5\.0x as fast as m0 with most locks in the workload “[^”]+”\.$/);
   });
 
+  test('stands above the workload with the most clear differences', async () => {
+    const isFaster = (name: string, threads: number) => threads === 1 || !['tas', 'ttas', 'ticket'].includes(name);
+    const faster = concludedFrom(locks, (name, { threads }) => (isFaster(name, threads) ? 20 : 100));
+    const { screen } = await onMachines(
+      concludedFrom(locks, () => 100),
+      faster,
+    );
+    expect(screen()).toContain('one thread');
+  });
+
   test('names no winner within the variation between runs', async () => {
     expect((await onMachines(ringRun(100), ringRun(110))).paragraphs[0]).toContain('do not show');
   });
@@ -127,6 +137,16 @@ describe('the files', async () => {
     expect(readFileSync(join(folder, 'comparison.html'), 'utf8')).toMatch(
       /href="comparison\.png".*href="comparison\.csv"/,
     );
+  });
+
+  test('replace those of the last comparison, and keep a copy only of an edited table', async () => {
+    const folder = temporaryFolder();
+    const other = await onMachines(ringRun(100), ringRun(50));
+    for (const own of [answer, other.answer]) writeAnswer(output, folder, own);
+    expect(readdirSync(folder)).toEqual(['comparison.csv', 'comparison.html', 'comparison.png']);
+    writeFileSync(join(folder, 'comparison.csv'), 'my notes', { flag: 'a' });
+    writeAnswer(output, folder, answer);
+    expect(readFileSync(join(folder, 'comparison-earlier-1.csv'), 'utf8')).toMatch(/my notes$/);
   });
 
   test('leave the user’s own picture alone', () => {

@@ -6,9 +6,9 @@ import { mainCsv } from '../../compare/main-csv.ts';
 import { mainSlide } from '../../compare/main-slide.ts';
 import { mainTable } from '../../compare/main-table.ts';
 import { renderComparison } from '../../compare/page/page.ts';
-import { originOf } from '../../io/earlier-file.ts';
-import { PAGE, PICTURE } from '../../io/file-formats.ts';
-import { rejectForeign, writeMarked, writeWhole } from '../../io/write.ts';
+import { hasChecksumIn, originOf } from '../../io/earlier-file.ts';
+import { checksumOf, PAGE, PICTURE } from '../../io/file-formats.ts';
+import { rejectForeign, updateFile, writeMarked, writeWhole } from '../../io/write.ts';
 import { writePage } from '../../io/write-page.ts';
 import { drawSeriesSlide } from '../../report/charts/series-slide.ts';
 import { hasCanvas } from '../../report/charts/slide.ts';
@@ -19,18 +19,20 @@ const FILES = { slide: 'comparison.png', table: 'comparison.csv', page: 'compari
 
 /** @throws ForeignFile, WriteFailed. */
 export function writeAnswer(output: TextOutput, folder: string, answer: Answer): void {
-  rejectForeign(join(folder, FILES.page), PAGE);
+  const [slidePath, tablePath, pagePath] = [FILES.slide, FILES.table, FILES.page].map((name) => join(folder, name));
+  rejectForeign(pagePath, PAGE);
   const main = mainTable(answer);
-  const [slidePath, tablePath] = [FILES.slide, FILES.table].map((name) => join(folder, name));
   // The user's own picture of that name, such as a screenshot, must not fail the comparison.
   const slide = hasCanvas() && originOf(slidePath, PICTURE) !== 'foreign' ? mainSlide(main, answer) : undefined;
   if (slide) {
     writeMarked(slidePath, drawSeriesSlide(slide), PICTURE);
     output.line(`Slide:  ${toCaller(slidePath)}`);
   }
-  writeWhole(tablePath, mainCsv(main, answer));
+  const csv = [...mainCsv(main, answer)].join('');
+  if (hasChecksumIn(tablePath, pagePath)) updateFile(tablePath, csv);
+  else writeWhole(tablePath, csv);
   output.line(`Table:  ${toCaller(tablePath)}`);
-  const downloads = { table: FILES.table, ...(slide && { slide: FILES.slide }) };
+  const downloads = { table: FILES.table, tableChecksum: checksumOf(csv), ...(slide && { slide: FILES.slide }) };
   writeComparisonPage(output, folder, renderComparison(answer, downloads));
 }
 
