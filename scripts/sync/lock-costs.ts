@@ -22,7 +22,11 @@ export async function renderLockCosts(): Promise<string> {
   const { record } = run;
   const table = costsTable(record);
   const caption = wrapWidth(overviewCaption(table, OPTIONS.columns), OPTIONS.columns);
-  const origin = [recordLink(run, record.lab.version), `on the Zen 3 EPYC: ${platformOf(record.machine)}`, roundTripLabel(record)]
+  const origin = [
+    recordLink(run, record.lab.version),
+    `on the Zen 3 EPYC: ${platformOf(record.machine)}`,
+    roundTripLabel(record),
+  ]
     .filter(Boolean)
     .join(', ');
   return ['```text', renderOverviewTable(table, OPTIONS), ...caption, '```', '', `${origin}.`].join('\n');
