@@ -57,8 +57,8 @@ export const BACKOFF_TABLE: TableSpec = {
   bars: 'none',
   rows: [{ subject: TEXTBOOK_RING }, { subject: 'spsc-cached' }],
   columns: [
-    { name: 'retrying at once', params: AT_ONCE },
-    { name: 'backing off', params: USUAL },
+    { name: 'retrying after 1 pause', params: AT_ONCE },
+    { name: `backing off for ${USUAL_PAUSES} pauses`, params: USUAL },
   ],
   isInReportOnly: () => true,
 };

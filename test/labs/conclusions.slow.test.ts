@@ -68,6 +68,7 @@ test('a lock that is clearly faster is named, although the fastest one is too no
   expect(record.overview?.choice?.sentence).toContain('it takes 2.0x as long as ticket.');
   expect(record.overview?.tables[0].rows[0].values.at(-1)).toMatch(/^~/);
   expect(record.overview?.tables[0].notes).toEqual([
+    expect.stringContaining('all threads together'),
     '~ marks a noisy value, whose 95 % CI within this run spans over 2x.',
     expect.stringContaining('mutex()'),
   ]);

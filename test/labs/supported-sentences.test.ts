@@ -15,9 +15,10 @@ function textOf(lab: string, timing: Timing): string {
 
 test.for([
   ['locks', 'ticket', 'With 8 threads on 2 CPUs, an acquisition takes 50 µs with ticket, but 100 ns with tas.'],
-  ['ringbuf', 'post-message', 'postMessage takes 50 µs per item, but ring() only 100 ns'],
-  ['counters', 'fetch-add', 'fetch-add takes 50 µs per addition, but striped only 100 ns'],
-])('%s gives a ratio of 500 as two times', ([lab, slow, sentence]) => {
+  ['ringbuf', 'post-message', 'ring() passes 10 M/s, but postMessage only 20 k/s'],
+  ['counters', 'fetch-add', 'striped is far faster than fetch-add: 100 ns against 50 µs'],
+  ['structures', 'map-futex', 'map-futex takes 50 µs per'],
+])('%s gives a ratio of 500 as two values', ([lab, slow, sentence]) => {
   const { text } = inventedScreen(lab, TWO_CPUS, (name, { params }) =>
     name === slow && !params.thinkNs ? 50_000 : 100,
   );

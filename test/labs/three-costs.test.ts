@@ -5,7 +5,8 @@ import { printResult, screenOf } from '../../src/cli/lab/print.ts';
 import type { Output } from '../../src/cli/terminal/output.ts';
 import { concluded } from '../../src/lab/conclude/concluded.ts';
 import type { PlannedLab } from '../../src/lab/measure/measure.ts';
-import { renderPage } from '../../src/report/page/page.ts';
+import { comparedColumns } from '../../src/report/charts/table-bars.ts';
+import { renderPage, renderReport } from '../../src/report/page/page.ts';
 import type { Cell, LabResult, OverviewTable } from '../../src/results/format/schema.ts';
 import { screenFindings } from '../../src/results/text/finding-text.ts';
 import { concludedFrom, plannedFor, sentences } from '../lab/invented-experiments.ts';
@@ -61,6 +62,12 @@ describe('the lock lab', () => {
     expect(run.record.headline).toMatch(
       /^ttas-backoff and futex starved .* 60 ms with ttas-backoff.* mutex\(\), it was 100 µs/,
     );
+  });
+
+  test('highlights the waits on its slide, and not the times beside them', async () => {
+    const { table, compared } = (await renderReport(record, { fileName: 'run.json', sha256: '' })).table!;
+    const highlighted = table.rows.flatMap((row) => comparedColumns(table, row, compared).map((at) => table.heads[at]));
+    expect(highlighted).toEqual(['longest wait', 'longest wait']);
   });
 
   test('draws no contrast with a ticket lock that waits almost as long', () => {

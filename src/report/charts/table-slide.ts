@@ -17,7 +17,7 @@ import {
   widthOf,
   write,
 } from './slide-frame.ts';
-import { barKey, type Compared, type TableBar, tableBars } from './table-bars.ts';
+import { barKey, COMPARED_KEY, type Compared, comparedColumns, type TableBar, tableBars } from './table-bars.ts';
 
 export interface TableSlide {
   readonly headline: string;
@@ -53,8 +53,8 @@ const SMALL = 0.75;
 
 export function drawTableSlide(slide: TableSlide): Buffer {
   return drawSlide((context) => {
-    const { headline, cause, table, compared, origin } = slide;
-    const notes = [`${barKey(table, tableBars(table, compared))} ${captionWithNotes(table)}`, origin];
+    const { headline, cause, table, origin } = slide;
+    const notes = [`${keyOf(slide)} ${captionWithNotes(table)}`, origin];
     const { top: titleEnd, bottom: notesTop } = drawFrame(context, { headline, cause, title: table.title, notes });
     const top = titleEnd + (columnGroups(table).length > 0 ? 2 : 1) * HEADS_PX;
     if (shadeLabels(table).length === 0) {
@@ -64,6 +64,13 @@ export function drawTableSlide(slide: TableSlide): Buffer {
     drawShadedTable(context, table, top, notesTop - HEADS_PX - GAP_PX / 2);
     drawKey(context, table, notesTop - HEADS_PX);
   });
+}
+
+/** A shaded table explains its frames in its own notes. */
+function keyOf({ table, compared }: TableSlide): string {
+  const hasBlue = table.rows.some((row) => comparedColumns(table, row, compared).length > 0);
+  if (!hasBlue || shadeLabels(table).length > 0) return '';
+  return barKey(table, tableBars(table, compared)) || COMPARED_KEY;
 }
 
 /** @param top - the upper edge of the first row, above which the heads stand. */
@@ -85,12 +92,11 @@ function drawTable(context: Context, { table, compared }: TableSlide, top: numbe
   if (bars.length > 0) write(context, barScaleText(barScale(table)), barsLeft, headY, small);
 
   for (const [line, row] of table.rows.entries()) {
-    const { name, detail = '', cells } = row;
+    const { name, detail = '' } = row;
     const y = top + (line + 0.5) * rowPx;
     context.fillStyle = line === 0 ? GREY : RULE;
     context.fillRect(MARGIN_PX, Math.round(y - rowPx / 2), CONTENT_PX, 2);
-    // A later column of the same case has another quantity.
-    const cited = compared.cells.map((id) => cells.indexOf(id)).filter((at) => at >= 0);
+    const cited = comparedColumns(table, row, compared);
     const styleOf = (isCited: boolean): TextStyle =>
       isCited ? { sizePx, colour: ACCENT, weight: 600 } : { sizePx, colour: INK };
     const nameStyle = styleOf(cited.length > 0);
