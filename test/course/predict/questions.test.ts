@@ -54,6 +54,12 @@ test.for(labsWithQuestions())('each model answer of %s names the machine that wa
   expect(unnamed.map(({ heading }) => heading)).toEqual([]);
 });
 
+test.for(labsWithQuestions())('each open question of %s, which gets an answer field, asks something', async (lab) => {
+  const { questions } = await labHandout(lab);
+  const open = questions.filter(({ label }) => label.startsWith('Explain ('));
+  expect(open.filter(({ question }) => !question.includes('?'))).toEqual([]);
+});
+
 function rowsOf(prediction: Prediction): Rows[] {
   if (prediction.asks === 'text') return [];
   if (!('of' in prediction)) return Object.values(prediction.among);
