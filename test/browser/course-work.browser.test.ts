@@ -1,7 +1,7 @@
 /** The course's page loses none of a student's work, and leaves none for the next student. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { strFromU8, unzipSync } from 'fflate';
+import { strFromU8, unzipSync, zipSync } from 'fflate';
 import type { Locator, Page } from 'playwright-core';
 import { beforeAll, expect, test } from 'vitest';
 import { readMarkingCsv } from '../../src/course/grade/marking-table.ts';
@@ -147,6 +147,17 @@ describeInBrowser("work on the course's page", ({ folder, visit }) => {
     writeFileSync(path('0.1-pass-it-on.ts'), Buffer.alloc(2 ** 21, ' '));
     await visit(`${first}#0.1`, {}, async (page) => {
       expect(await load(page, path('0.1-pass-it-on.ts'))).toContain('found 2 MiB where the limit is 1 MiB');
+    });
+  });
+
+  test('an archive that is too large, packed or unpacked, is rejected with the limit', LONG, async () => {
+    writeFileSync(path('huge.zip'), '');
+    truncateSync(path('huge.zip'), 2 ** 29);
+    const copies = Array.from({ length: 300 }, (_, at) => [`${at}/0.1-pass-it-on.ts`, Buffer.alloc(2 ** 20, ' ')]);
+    writeFileSync(path('copies.zip'), zipSync(Object.fromEntries(copies), { level: 1 }));
+    await visit(`${first}#0.1`, {}, async (page) => {
+      expect(await load(page, path('huge.zip'))).toContain('found 512 MiB where the limit is 256 MiB');
+      expect(await load(page, path('copies.zip'))).toContain('found 300 MiB where the limit is 256 MiB');
     });
   });
 

@@ -2,7 +2,7 @@
 
 import { unzipSync } from 'fflate';
 import { listed } from '../../../io/counted.ts';
-import { MAX_PAGE_STATE_BYTES, MAX_SOURCE_BYTES, sizeAboveLimit } from '../../../io/limits.ts';
+import { MAX_DATA_BYTES, MAX_PAGE_STATE_BYTES, MAX_SOURCE_BYTES, sizeAboveLimit } from '../../../io/limits.ts';
 import { decodeText, UnreadableFile } from '../../../io/user-file.ts';
 import { isNamedFor, isWorkspaceFile, SOURCE } from '../../grade/file-names.ts';
 import { NAME_KEY, stateIn } from '../../written-answers.ts';
@@ -106,17 +106,25 @@ async function entriesOf(file: File): Promise<[path: string, bytes: Uint8Array |
   const path = UNZIPPED_STATE.test(file.name) ? STATE : file.name;
   if (path === STATE || SOURCE.test(path))
     return [[path, tooLarge(path, file.size) ?? new Uint8Array(await file.arrayBuffer())]];
+  if (file.size > MAX_DATA_BYTES) return [[path, archiveTooLarge(file.size)]];
   const large: [string, UnreadableFile][] = [];
+  let unpackedBytes = 0;
   const unpacked = unzipSync(new Uint8Array(await file.arrayBuffer()), {
     filter({ name, originalSize }) {
       // macOS adds a hidden `._` file for each one that it packs.
       if (!(SOURCE.test(name) || name.endsWith(STATE)) || /(?:^|\/)\._/.test(name)) return false;
       const fault = tooLarge(name, originalSize);
       if (fault) large.push([name, fault]);
-      return fault === null;
+      else unpackedBytes += originalSize;
+      return fault === null && unpackedBytes <= MAX_DATA_BYTES;
     },
   });
+  if (unpackedBytes > MAX_DATA_BYTES) return [[path, archiveTooLarge(unpackedBytes)]];
   return [...Object.entries(unpacked), ...large];
+}
+
+function archiveTooLarge(bytes: number): UnreadableFile {
+  return new UnreadableFile(sizeAboveLimit(bytes, MAX_DATA_BYTES), { fix: 'pack only your workspace' });
 }
 
 function tooLarge(path: string, bytes: number): UnreadableFile | null {
