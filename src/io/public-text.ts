@@ -13,7 +13,9 @@ const SECRETS = [
   /(\b(?:Bearer|Basic) )(?=[a-z]*[^a-z\s])[\w.~+/=-]{8,}/g,
   // A small number is no secret: the course has fencing tokens.
   new RegExp(String.raw`(\b${SECRET_NAME}["']?(?:=|: ?(?=["'])))(?!\d{1,3}\b)(?:"[^"]*"|'[^']*'|[^\s&;,"')]+)`, 'gi'),
-  new RegExp(String.raw`((?:\bpassword: |--${SECRET_NAME} ))(?!-)\S+`, 'gi'),
+  new RegExp(String.raw`((?:(?:password|api[_-]?key)(?::| =) |--${SECRET_NAME} ))(?!-)\S+`, 'gi'),
+  // The error of a child process quotes its command line, such as that of curl.
+  /(\s(?:-u |--user[ =])[^\s:]+:)\S+/g,
 ];
 const SECRET_VARIABLE = new RegExp(String.raw`^(?!(?:OLD)?PWD$)(?:${SECRET_NAME}|\w+_KEY|\w*SECRET\w*)$`, 'i');
 /** A shorter value, such as `true`, would match ordinary words. */

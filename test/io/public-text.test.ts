@@ -21,6 +21,9 @@ test.for([
   ["{ secret: 'abc' }", '{ secret: *** }'],
   ['Authorization: Bearer eyJhbGci.abc', 'Authorization: Bearer ***'],
   ['node job.js --password hunter2 --quick', 'node job.js --password *** --quick'],
+  ['Bad line 3: db_password = hunter2', 'Bad line 3: db_password = ***'],
+  ['X-Api-Key: abcd1234 was refused', 'X-Api-Key: *** was refused'],
+  ['Command failed: curl -u ann:hunter2 a.invalid', 'Command failed: curl -u ann:*** a.invalid'],
 ])('%s is shared as %s', ([text, shared]) => {
   expect(publicText(text)).toBe(shared);
 });
