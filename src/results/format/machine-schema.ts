@@ -114,14 +114,14 @@ export const environment = z.looseObject({
   governor: text,
   turbo: flag,
   power: text,
-  /** Present on a Mac that has this setting. Since 1.9. */
+  /** Present on a Mac that has this setting. */
   lowPowerMode: z.boolean().optional(),
-  /** Present if Rosetta translated an x86-64 Node.js on Apple silicon. Since 1.8. */
+  /** Present if Rosetta translated an x86-64 Node.js on Apple silicon. */
   rosetta: z.boolean().optional(),
   aslr: number,
-  /** The share of the run's CPUs that other programs used, in percent. Since 1.3. */
+  /** The share of the run's CPUs that other programs used, in percent. */
   otherLoadPct: number.optional(),
-  /** The allowed CPUs whose cores were idle between blocks, if some others were not. Since 1.10. */
+  /** The allowed CPUs whose cores were idle between blocks, if some others were not. */
   freeCpus: z.array(z.number()).readonly().optional(),
   before: snapshot,
   after: snapshot,
@@ -129,7 +129,7 @@ export const environment = z.looseObject({
     source: z.string(),
     resolutionNs: number,
     overheadNs: number,
-    /** How long a sleep of 10 µs lasted; `null`: simulated. Since 1.3. Without it, `overheadNs` had no warm-up. */
+    /** How long a sleep of 10 µs lasted; `null`: simulated. Without it, `overheadNs` had no warm-up. */
     napNs: number.optional(),
     /** The kernel's: `tsc`, `kvm-clock`, `hpet` … Absent: unknown. */
     clockSource: z.string().optional(),

@@ -21,7 +21,7 @@ const ratio = z.looseObject({
 });
 
 const cost = z.looseObject({
-  /** The trimmed geometric mean of the rounds; in version 1.0, their median. */
+  /** The trimmed geometric mean of the rounds. */
   ns,
   /** Time per operation over that of the best peer; null if they were never measured in one round of this phase. */
   ratio: ratio.nullable(),
@@ -29,7 +29,7 @@ const cost = z.looseObject({
 
 const row = z.looseObject({
   title: z.string(),
-  /** Since 1.1: what differed between our subjects and the peers, in sentences. */
+  /** What differed between our subjects and the peers, in sentences. */
   notes: z.array(z.string()).optional(),
   subjects: z.array(
     z.looseObject({ name: z.string(), costs: z.looseObject({ js: cost.optional(), wasm: cost.optional() }) }),
@@ -38,7 +38,7 @@ const row = z.looseObject({
   peers: z.array(
     z.looseObject({
       name: z.string(),
-      /** The trimmed geometric mean of the rounds; in version 1.0, their median. */
+      /** The trimmed geometric mean of the rounds. */
       ns,
       /** The pauses after a failed attempt with which it was best. */
       pauses: z.number().optional(),

@@ -40,7 +40,7 @@ const claim = z.object({
 });
 
 export const oldConclusions = z.object({
-  /** The cases that the headline is about. Since 1.2. */
+  /** The cases that the headline is about. */
   highlight: z.object({ cells: z.array(z.string()) }).optional(),
   advice: z.array(advice).default([]),
   answers: z.array(answer),

@@ -39,7 +39,7 @@ const row = z.looseObject({
   name: z.string(),
   /** What sets it apart from the other rows: `spins, FIFO`. */
   detail: z.string().optional(),
-  /** The heading that it shares with its neighbours: `FIFO`. Since 1.11. */
+  /** The heading that it shares with its neighbours: `FIFO`. */
   group: z.string().optional(),
   /** Its speed in `barColumn`, in a unit that only the rows of one table share; 0 without one. */
   size: z.number().nonnegative(),
@@ -47,29 +47,29 @@ const row = z.looseObject({
   values: z.array(z.string()),
   /** A cell id for each column. */
   cells: z.array(z.string().nullable()),
-  /** A number for each column; `null` where the row has none. Since 1.14. */
+  /** A number for each column; `null` where the row has none. */
   figures: z.array(value.nullable()).optional(),
-  /** Its values may not be ranked, so it has no bar. Since 1.14. */
+  /** Its values may not be ranked, so it has no bar. */
   isUnranked: z.literal(true).optional(),
 });
 
 const table = z.looseObject({
   title: z.string(),
-  /** The workload that its cases share. Since 1.9. */
+  /** The workload that its cases share. */
   caption: z.string().optional(),
-  /** The ids of the sections that measured its values and their baselines. Since 1.9. */
+  /** The ids of the sections that measured its values and their baselines. */
   sections: z.array(z.string()).optional(),
   heads: z.array(z.string()),
-  /** What the values below each head are. Since 1.14. */
+  /** What the values below each head are. */
   columns: z.array(column).optional(),
   rows: z.array(row),
   /** What the marks mean, and where a curve ends, in whole sentences. */
   notes: z.array(z.string()),
-  /** The title that readers see, with the unit, and the terminal's notes in order of importance. Since 1.14. */
+  /** The title that readers see, with the unit, and the terminal's notes in order of importance. */
   onScreen: z
     .looseObject({
       title: z.string(),
-      /** What the marks beside its values mean. The terminal prints all of them. Before 2.0, they lead the `notes`. */
+      /** What the marks beside its values mean. The terminal prints all of them. */
       marks: z.array(z.string()).optional(),
       notes: z.array(z.string()),
     })
@@ -77,15 +77,15 @@ const table = z.looseObject({
   bars: z.enum(['linear', 'log', 'none']),
   /** The column that the bars show. */
   barColumn: index,
-  /** What that column prints: a `speed` (a rate or a speedup) is the row's `size`, and a `time` or a `slowdown` its inverse. Since 1.11. */
+  /** What that column prints: a `speed` (a rate or a speedup) is the row's `size`, and a `time` or a `slowdown` its inverse. */
   barQuantity: z.enum(['time', 'speed', 'slowdown']).optional(),
-  /** The column that shows a measured count of the cases in `barColumn`. Since 1.8. */
+  /** The column that shows a measured count of the cases in `barColumn`. */
   countColumn: index.optional(),
   /** The file's `traffic` has counts for its rows. They are shown only for rings. */
   countsTransfers: z.literal(true).optional(),
-  /** Its rows are strategies and its columns workloads, so the report shades it. Since 1.11. */
+  /** Its rows are strategies and its columns workloads, so the report shades it. */
   shaded: z.literal(true).optional(),
-  /** The terminal shows it only with `--verbose`. Since 1.14. */
+  /** The terminal shows it only with `--verbose`. */
   isInReportOnly: z.literal(true).optional(),
 });
 
@@ -116,7 +116,7 @@ const finding = z.looseObject({
 const choice = z.looseObject({
   /** Says what to use. For the library's object, it also says why, and what that costs against the fastest row. */
   sentence: z.string(),
-  /** The terminal prints this instead: what to use, why, and an alternative if that is much faster. Since 1.14. */
+  /** The terminal prints this instead: what to use, why, and an alternative if that is much faster. */
   onScreen: z.string().optional(),
   cell: z.string(),
   code: z.string(),
@@ -157,13 +157,13 @@ export const overview = z.looseObject({
   choice: choice.optional(),
   /** Whether time alone decides between the lab's strategies. */
   ranksByTime: z.boolean(),
-  /** If the host moved the CPUs: the headline's ratio at the other distance, and the first table at both. Since 1.13. */
+  /** If the host moved the CPUs: the headline's ratio at the other distance, and the first table at both. */
   otherDistance: z
     .looseObject({
       roundTripNs: z.number().positive(),
       headlineRatio: z.number().optional(),
       table: table.optional(),
-      /** What the report draws. Since 1.14. */
+      /** What the report draws. */
       effects: distanceEffects.optional(),
     })
     .optional(),

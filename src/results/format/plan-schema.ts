@@ -9,7 +9,7 @@ const plannedCase = z.looseObject({
   role: z.enum(['one-thread', 'one-per-cpu', 'oversubscribed', 'sweep']),
   /** Its threads work on data of their own, so more CPUs should give more throughput. Absent: they contend. */
   independent: z.literal(true).optional(),
-  /** Since 1.6: what this section calls a case that it shares with an earlier one, whose label the case has. */
+  /** What this section calls a case that it shares with an earlier one, whose label the case has. */
   label: z.string().optional(),
 });
 
@@ -25,7 +25,7 @@ export const sectionPlan = z.looseObject({
   comparesPlacements: z.boolean(),
   /** Parameters that follow the thread count or the cache size, so that they differ between machines. */
   sizedToMachine: z.array(z.string()),
-  /** Since 1.5: parameters for lengths of work that is calibrated to take the same time on every machine. */
+  /** Parameters for lengths of work that is calibrated to take the same time on every machine. */
   calibratedWork: z.array(z.string()).optional(),
   /** What the section measures that simulated machines lack: `memory bandwidth`. */
   notModelled: z.string().optional(),

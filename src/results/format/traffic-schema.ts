@@ -15,15 +15,15 @@ const span = { fromNs: z.number(), toNs: z.number() };
 /** What one core did. Times are nanoseconds from the start of the diagram. */
 const lane = z.looseObject({
   name: z.string(),
-  /** The core's NUMA node, if the diagram has several. Since 1.11. */
+  /** The core's NUMA node, if the diagram has several. */
   node: z.number().int().nonnegative().optional(),
   /** When its calls returned. For a lock, these are the calls of `unlock`. */
   completedNs: z.array(z.number()),
   atomicWritesNs: z.array(z.number()),
   stalls: z.array(z.looseObject(span)),
-  /** When it holds the lock. Since 1.8. */
+  /** When it holds the lock. */
   holds: z.array(z.looseObject(span)).optional(),
-  /** A barrier's rounds, numbered from 1 in each episode. Since 1.8. */
+  /** A barrier's rounds, numbered from 1 in each episode. */
   rounds: z.array(z.looseObject({ ...span, round: z.number().int().positive() })).optional(),
 });
 
@@ -52,7 +52,7 @@ const diagram = z.looseObject({
   operations: z.number().int().nonnegative(),
   lanes: z.array(lane),
   messages: z.array(message),
-  /** For each episode of a barrier, when each lane leaves it, possibly outside the diagram. Since 1.8. */
+  /** For each episode of a barrier, when each lane leaves it, possibly outside the diagram. */
   episodeEndsNs: z.array(z.array(z.number())).optional(),
   /** The counts with other thread counts. */
   curve: z.array(z.looseObject({ threads: z.number().int().positive(), ...counts })),
