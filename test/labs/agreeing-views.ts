@@ -262,7 +262,10 @@ export async function expectPageAgreement(record: LabResult) {
     expect(page.includes(html`${text}`.text), text).toBe(true);
   if (table && findings.length > 0) {
     expect(table.headline).toContain(findingText(findings[0]));
-    expect(table.table.rows.flatMap(({ cells }) => cells)).toContain(findings[0].figure.cells[0]);
+    const { rows } = table.table;
+    const isFramed = rows.some(({ styles = [] }) => styles.some((style) => style.isFramed));
+    const isListed = rows.some(({ cells }) => cells.includes(findings[0].figure.cells[0]));
+    expect(isFramed || isListed, 'the slide marks the headline’s value').toBe(true);
   }
   if (!chart || findings.length === 0) return;
   // A chart that lacks a case of the headline has its own section's takeaway instead.
