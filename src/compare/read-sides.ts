@@ -86,7 +86,7 @@ function whySkipped(path: string, content: Buffer): string[] {
     if ((parseJson(resultText(content)) as { schema?: unknown } | null)?.schema !== NATIVE_SCHEMA_NAME) return [];
     return [`${path}: Expected the result of a lab, found one of npm run bench:native, which cannot be compared.`];
   } catch (error) {
-    return [`${path}: Expected JSON, but the text does not parse: found ${(error as Error).message}.`];
+    return [`${path}: Expected JSON, found ${(error as Error).message}.`];
   }
 }
 

@@ -31,7 +31,7 @@ test('a file of version 1.0, whose rows have no notes, still opens and renders',
 });
 
 test.each([
-  ['cut off', text.slice(0, 2000), /^Expected JSON, but .* JSON that is cut off at line/],
+  ['cut off', text.slice(0, 2000), /^Expected JSON, found JSON that is cut off at line/],
   ['without a time', text.replace(/"ns":[\d.]+/, '"ns":null'), /^Expected a valid result file, but phases\[0\]\.rows/],
   ['from a lab', '{"schema":"lab-result"}', /found "lab-result"; give a file that npm run bench:native wrote\.$/],
   ['of version 2', text.replace('"1.1"', '"2.0"'), /^Expected schemaVersion 1\.x, found "2\.0"; .*\.$/],

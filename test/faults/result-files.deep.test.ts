@@ -228,7 +228,7 @@ describe.skipIf(!isPosix)('a path', () => {
       '/dev/zero': /found a pipe or a device:/,
       '/dev/null': /found a pipe or a device:/,
       [at('long.json')]: /found 300 MiB where the limit is 256 MiB:/,
-      [at('empty.json')]: /does not parse/,
+      [at('empty.json')]: /found an empty file/,
       '': /found none:/,
     };
     const outcomes = readAll(...Object.keys(found));

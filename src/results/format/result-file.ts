@@ -89,9 +89,7 @@ function parse(text: string, writer: string): unknown {
     return parseJson(text);
   } catch (error) {
     const reason = (error as Error).message;
-    throw new InvalidResult(
-      `Expected JSON, but the text does not parse: found ${reason}; name a file as ${writer} wrote it.`,
-    );
+    throw new InvalidResult(`Expected JSON, found ${reason}; name a file as ${writer} wrote it.`);
   }
 }
 
