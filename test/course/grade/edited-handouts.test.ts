@@ -41,6 +41,10 @@ test("a template's README may name another version of Node.js", async () => {
   expect(await flagged({ ...HANDED_OUT.template, 'README.md': readme })).toEqual([]);
 });
 
+test("a student's README is flagged also if only labs are marked", async () => {
+  expect(await flagged({ 'README.md': 'Predict 1: 20 times.' }, [])).toEqual(['README.md']);
+});
+
 test("a file of the teacher's own exercise is flagged only if the student has changed or added it", async () => {
   const [figure, sheet, added] = ['img/figure.svg', 'sheet.txt', 'mine.txt'].map(
     (name) => `exercises/20.1-own/${name}`,
