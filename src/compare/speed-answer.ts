@@ -62,9 +62,10 @@ function pairSentences(pair: readonly number[], leads: readonly RowLead[], nouns
   if (loser.wins.length === 0) return [claim];
   const [largest] = loser.wins.toSorted((a, b) => b.estimate - a.estimate);
   const factor = shortTimes(largest.estimate);
-  if (loser.wins.length === 1) return [claim, `With ${rowText(largest, leads)}, ${loser.title} is ${factor} as fast.`];
+  if (loser.wins.length === 1)
+    return [claim, `With ${rowsText([largest], leads)}, ${loser.title} is ${factor} as fast.`];
   const exceptions = `${loser.title} is faster in ${loser.wins.length} cases`;
-  return [claim, `${exceptions}, and ${factor} as fast with ${rowText(largest, leads)}.`];
+  return [claim, `${exceptions}, and ${factor} as fast with ${rowsText([largest], leads)}.`];
 }
 
 /** Says where a machine wins. Of several workloads, it names those in which it mostly does, and keeps only their wins. */
@@ -73,7 +74,7 @@ function scopeOf(
   all: readonly RowLead[],
   nouns: string,
 ): { wins: readonly RowLead[]; scope: string } {
-  if (wins.length <= MAX_NAMED_ROWS) return { wins, scope: `with ${listed(wins.map((win) => rowText(win, all)))}` };
+  if (wins.length <= MAX_NAMED_ROWS) return { wins, scope: `with ${rowsText(wins, all)}` };
   const share = wins.length === all.length ? `all ${all.length}` : `${wins.length} of the ${all.length}`;
   const groups = [...Map.groupBy(all, ({ group }) => group)];
   if (groups.length === 1) return { wins, scope: `${nouns === 'cases' ? 'in' : 'with'} ${share} ${nouns}` };
@@ -88,9 +89,12 @@ function scopeOf(
   };
 }
 
-function rowText({ name, group }: RowLead, all: readonly RowLead[]): string {
-  const text = name.includes(' ') ? `“${name}”` : name;
-  return all.some((other) => other.group !== group) ? `${text} in “${group}”` : text;
+function rowsText(rows: readonly RowLead[], all: readonly RowLead[]): string {
+  const texts = [...Map.groupBy(rows, ({ group }) => group)].map(([group, own]) => {
+    const names = listed(own.map(({ name }) => (name.includes(' ') ? `“${name}”` : name)));
+    return all.some((other) => other.group !== group) ? `${names} in “${group}”` : names;
+  });
+  return listed(texts);
 }
 
 /** `3.3x to 7.1x` */

@@ -65,11 +65,7 @@ export function speedTable(
     return [{ head: `${own.title}’s speedup`, detail: `over ${sides[reference].title}`, values }];
   });
   const judged = pairs.flat().flatMap((pair) => pair ?? []);
-  const hasDoubt = judged.some((pair) => !pair.isInOtherPhase && doubtIn(pair, context) !== null);
-  const marks = [
-    sides.length > 2 && judged.length > 0 && `The speedups are relative to ${sides[reference].title}.`,
-    hasDoubt && '? marks a difference that may not be real.',
-  ];
+  const onScreen = pairs.flatMap((ofRow, at) => (rows[at].isInReportOnly ? [] : ofRow.flatMap((pair) => pair ?? [])));
   const columns = [...sideColumns(context, rows, ({ bySide }, side) => bySide[side]), ...speedupColumns];
   const named = rows.map((row, at) => ({
     ...row,
@@ -78,8 +74,13 @@ export function speedTable(
     ),
   }));
   const table = tableFromColumns(title, named, columns, {
-    notes: [...notes, ...marks.filter((note) => note !== false)],
-    background: [...intervalNotes(rows, judged), ...leadRules(judged, context), ...background],
+    notes: [...notes, ...speedupNotes(onScreen, reference, context)],
+    background: [
+      ...speedupNotes(judged, reference, context),
+      ...intervalNotes(rows, judged),
+      ...leadRules(judged, context),
+      ...background,
+    ],
   });
   return { ...table, reference };
 }
@@ -114,6 +115,16 @@ function speedupValue(pair: KeyRow | undefined, side: number, reference: number,
   return { text, figure, tone: isClear ? undefined : 'quiet' };
 }
 
+function speedupNotes(pairs: readonly KeyRow[], reference: number, context: Context): string[] {
+  const { sides } = context;
+  const hasDoubt = pairs.some((pair) => !pair.isInOtherPhase && doubtIn(pair, context) !== null);
+  const notes = [
+    sides.length > 2 && pairs.length > 0 && `The speedups are relative to ${sides[reference].title}.`,
+    hasDoubt && '? marks a difference that may not be real.',
+  ];
+  return notes.filter((note) => note !== false);
+}
+
 function intervalNotes(rows: readonly SpeedRow[], pairs: readonly KeyRow[]): string[] {
   const bounded = rows.flatMap(({ bySide, runs }) => runs.filter((_, side) => bySide[side]?.figure?.low != null));
   const hasSpeedupRange = pairs.some(({ speed }) => speed.some((own) => own?.low != null));
@@ -133,7 +144,7 @@ function leadRules(pairs: readonly KeyRow[], context: Context): string[] {
   const assumption = isAssumed ? `, which is assumed with fewer than ${MIN_RUNS_FOR_VARIANCE} runs` : '';
   const sentences = [
     labels.size > 0 && `A speedup’s interval includes the variation between runs${assumption}.`,
-    doubts.size > 0 && `?: ${[...doubts].join(', or ')}.`,
+    doubts.size > 0 && `Here, ? stands for “${[...doubts].join('” or “')}”.`,
     judged.length < pairs.length && 'No verdict: the core-to-core round trip was unlike that in the rest of the suite.',
   ];
   return sentences.filter((sentence) => sentence !== false);

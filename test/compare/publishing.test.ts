@@ -3,15 +3,16 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { writeAnswer } from '../../src/cli/results/compare-files.ts';
-import { answerFor } from '../../src/compare/answer.ts';
+import { answerFor, reconcludedSide } from '../../src/compare/answer.ts';
 import { MAIN_COLUMNS, mainCsv } from '../../src/compare/main-csv.ts';
 import { mainSlide } from '../../src/compare/main-slide.ts';
 import { mainTable } from '../../src/compare/main-table.ts';
+import { readSides } from '../../src/compare/read-sides.ts';
 import { seriesBars } from '../../src/report/charts/series-bars.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
-import { onMachines } from './lab-screens.ts';
+import { onMachines, shownComparison } from './lab-screens.ts';
 import { series } from './series.ts';
 
 type Answer = Awaited<ReturnType<typeof answerFor>>;
@@ -26,6 +27,14 @@ const without = (run: LabResult, subject: string): LabResult => ({
   ...run,
   cells: run.cells.filter((cell) => cell.subject !== subject),
 });
+
+async function inGallery(file: string) {
+  const paths = [`zen3-kvm-2c/${file}`, `xeon-kvm-2c/${file}.gz`].map((path) =>
+    join(import.meta.dirname, '../../reports/gallery', path),
+  );
+  const { sides } = await readSides(paths.map((path) => [path, path] as const));
+  return shownComparison(await Promise.all(sides.map(reconcludedSide)));
+}
 
 function csvOf(answer: Answer): Record<string, string>[] {
   const [, ...lines] = mainCsv(mainTable(answer), answer);
@@ -56,6 +65,13 @@ describe('the answer', () => {
       faster,
     );
     expect(screen()).toContain('one thread');
+  });
+
+  test('names the workload of two wins once', async () => {
+    const run = (ns: number) =>
+      concludedFrom(locks, (name, { threads }) => (threads === 1 && ['tas', 'ttas'].includes(name) ? ns : 100));
+    const { paragraphs } = await onMachines(run(100), run(10));
+    expect(paragraphs[0]).toContain('with tas and ttas in “one thread”.');
   });
 
   test('names no winner within the variation between runs', async () => {
@@ -124,6 +140,29 @@ test('the CSV file of two versions has every case with its speedup over the firs
   const speedups = csvOf(answer).filter(({ name, value }) => name === 'newer' && value !== '');
   expect(speedups.length).toBeGreaterThan(5);
   for (const { speedup } of speedups) expect(Number(speedup)).toBeCloseTo(0.5, 1);
+});
+
+test('the screen explains only the marks of the rows that it shows', async () => {
+  const { table, screen } = await inGallery('tail.json');
+  expect(table!.notes).toContain('? marks a difference that may not be real.');
+  expect(screen().join(' ')).not.toContain(' marks a');
+});
+
+describe('a table of shares', async () => {
+  const { answer } = await inGallery('litmus.json');
+
+  test('has its shares in the CSV file, and not the times of their cases', () => {
+    const line = csvOf(answer).find((own) => own.case === 'sb');
+    expect(line?.unit).toBe('share');
+    expect(Number(line?.value)).toBeCloseTo(0.092, 3);
+  });
+
+  test('gets no bars, and the slide of an earlier comparison does not stay beside it', async () => {
+    const folder = temporaryFolder();
+    const earlier = await onMachines(ringRun(100), ringRun(25));
+    for (const own of [earlier.answer, answer]) writeAnswer({ columns: 80, colour: false, line() {} }, folder, own);
+    expect(readdirSync(folder)).toEqual(['comparison.csv', 'comparison.html']);
+  });
 });
 
 describe('the files', async () => {

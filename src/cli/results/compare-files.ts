@@ -1,5 +1,6 @@
 /** The files that `compare` writes for a reader: a slide, the main table and the page that links them. */
 
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Answer } from '../../compare/answer.ts';
 import { mainCsv } from '../../compare/main-csv.ts';
@@ -22,11 +23,15 @@ export function writeAnswer(output: TextOutput, folder: string, answer: Answer):
   const [slidePath, tablePath, pagePath] = [FILES.slide, FILES.table, FILES.page].map((name) => join(folder, name));
   rejectForeign(pagePath, PAGE);
   const main = mainTable(answer);
+  const earlierSlide = originOf(slidePath, PICTURE);
   // The user's own picture of that name, such as a screenshot, must not fail the comparison.
-  const slide = hasCanvas() && originOf(slidePath, PICTURE) !== 'foreign' ? mainSlide(main, answer) : undefined;
+  const slide = hasCanvas() && earlierSlide !== 'foreign' ? mainSlide(main, answer) : undefined;
   if (slide) {
     writeMarked(slidePath, drawSeriesSlide(slide), PICTURE);
     output.line(`Slide:  ${toCaller(slidePath)}`);
+  } else if (earlierSlide === 'unedited') {
+    // It would pass for the slide of this comparison.
+    rmSync(slidePath);
   }
   const csv = [...mainCsv(main, answer)].join('');
   if (hasChecksumIn(tablePath, pagePath)) updateFile(tablePath, csv);
