@@ -12,7 +12,7 @@ const USUAL_FOLDERS = ['reports', SUITE_FOLDER];
 /** Some runs, and the file or folder that they came from. */
 interface Origin {
   readonly path: string;
-  readonly records: readonly AnyRun[];
+  readonly records: readonly { readonly runId: string; readonly lab: { readonly name: string } }[];
 }
 
 /** Returns a distinct name for each side. Runs of one machine are named by their labels only if each side has its own. */

@@ -1,7 +1,7 @@
 /** The index of a results folder: all runs in it, newest first, to filter and to compare. */
 
 import { existsSync, lstatSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { commandLine } from '../../io/command-line.ts';
 import { renderDocument } from '../../io/html/document.ts';
 import { type Html, html, jsonScript } from '../../io/html/html.ts';
@@ -9,6 +9,8 @@ import { scriptOf } from '../../io/html/page-script.ts';
 import { moment } from '../../io/moment.ts';
 import { writePage } from '../../io/write-page.ts';
 import { reportPath } from '../../report/page/write-report.ts';
+import { commonRoot } from '../collect/origin.ts';
+import { distinctNames } from '../names.ts';
 import type { Digest } from './digest.ts';
 import { CONTENTS_ID, type Contents, readFolder } from './read-folder.ts';
 
@@ -55,17 +57,23 @@ interface Run {
   readonly isSuite: boolean;
 }
 
-/** Numbers the machines that have the same description, in the order of their first runs. */
+/** Names the machines as a comparison does. Those that need a number get it in the order of their first runs. */
 function withDistinctMachines(runs: readonly Run[]): Run[] {
-  const namesakes = new Map<string, Set<string>>();
-  for (const { run } of runs.toReversed())
-    namesakes.set(run.machine, (namesakes.get(run.machine) ?? new Set<string>()).add(run.identity));
-  return runs.map((entry) => {
-    const { machine, identity } = entry.run;
-    const identities = [...(namesakes.get(machine) ?? [])];
-    if (identities.length === 1) return entry;
-    return { ...entry, run: { ...entry.run, machine: `${machine} (machine ${identities.indexOf(identity) + 1})` } };
-  });
+  const machines = [...Map.groupBy(runs.toReversed(), ({ run }) => run.identity).values()];
+  const origins = machines.map((own) => ({
+    path: commonRoot(own.map(({ path }) => join(sep, path))),
+    records: own.map(({ run }) => ({ runId: run.runId, lab: { name: run.lab } })),
+  }));
+  const usualNames = machines.map(([{ run }]) => run.machine);
+  const names = new Map(distinctNames(usualNames, origins).map((name, at) => [machines[at][0].run.identity, name]));
+  return runs.map(({ run, ...entry }) => ({
+    ...entry,
+    run: { ...run, machine: names.get(run.identity) ?? run.machine },
+  }));
+}
+
+function machineText({ machine, hardware }: Digest): string {
+  return [...new Set([machine, ...hardware])].join(' · ');
 }
 
 /** The filter and the marks need scripts, and are hidden without. */
@@ -82,7 +90,7 @@ ${choice(
 ${choice(
   'machine',
   'Machine',
-  runs.map(({ run }) => [run.identity, run.machine]),
+  runs.map(({ run }) => [run.identity, machineText(run)]),
 )}
 ${day('from', 'From')}
 ${day('to', 'To')}
@@ -92,7 +100,7 @@ ${day('to', 'To')}
 }
 
 function renderRun(folder: string, { path, run, isSuite }: Run): Html {
-  const { lab, startedAt, machine, roundTrip, headline, notes } = run;
+  const { lab, startedAt, roundTrip, headline, notes } = run;
   const page = reportPath(path, isSuite ? lab : undefined);
   const summary =
     isSuite &&
@@ -103,7 +111,7 @@ function renderRun(folder: string, { path, run, isSuite }: Run): Html {
 <input type="checkbox" name="${isSuite ? `${path} ${lab}` : path}" aria-label="Compare ${lab}, ${started}">
 <p>${existsSync(join(folder, page)) ? html`<a href="${link(page)}">${lab}</a>` : lab}<br><span class="small">${started}</span></p>
 <div><p>${headline}</p>
-<p class="meta">${[machine, roundTrip ?? [], ...notes].flat().join(' · ')}${summary} · <a href="${link(path)}">data</a></p></div>
+<p class="meta">${[machineText(run), roundTrip ?? [], ...notes].flat().join(' · ')}${summary} · <a href="${link(path)}">data</a></p></div>
 </li>`;
 }
 

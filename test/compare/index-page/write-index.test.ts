@@ -139,12 +139,18 @@ test('an empty folder says how to begin', () => {
   expect(readFileSync(writeIndex(folder), 'utf8')).toContain('npm run lab');
 });
 
-test('machines are described without their ids, and numbered if they look alike', () => {
+test.each([
+  ['their folders', (id: string) => [`pc-${id[0]}/far.json`, `pc-${id[0]}/near.json`], [/^pc-0 · /, /^pc-b · /]],
+  ['their files', (id: string) => [`ringbuf/pc-${id[0]}.json`], [/^pc-0 · /, /^pc-b · /]],
+  ['numbers', (id: string) => [`ringbuf/run-${id[0]}.json`], [/^[^·]+ 1 · /, /^[^·]+ 2 · /]],
+])('machines that look alike are told apart by %s, and not by their ids', (_, pathsOf, names) => {
   const record = sampleRecord();
   const ids = ['0123456789ab', 'ba9876543210'];
-  for (const id of ids)
-    put(`ringbuf/${id[0]}.json`, JSON.stringify({ ...record, machine: { ...record.machine, label: null, id } }));
-  const text = readFileSync(writeIndex(folder), 'utf8');
+  for (const id of ids) {
+    const run = { ...record, runId: `run-${id[0]}`, machine: { ...record.machine, label: null, id } };
+    for (const path of pathsOf(id)) put(path, JSON.stringify(run));
+  }
+  const text = readFileSync(writeIndex(folder, ids.flatMap(pathsOf)), 'utf8');
   for (const id of ids) expect(text).not.toContain(id);
-  expect(text.match(/machine \d(?=\)<\/option>)/g)).toEqual(['machine 1', 'machine 2']);
+  expect(text.match(/[^>]+ · [^<]+(?=<\/option>)/g)).toEqual(names.map((name) => expect.stringMatching(name)));
 });
