@@ -1,8 +1,17 @@
 /** The names of a collection's machines, and of their kinds. */
 import { counted } from '../../io/counted.ts';
+import type { LabResult } from '../../results/format/schema.ts';
 import { cpuName, distinctCpuNames, machineName } from '../machines.ts';
 import { distinctNames } from '../names.ts';
-import type { Kind, Machine } from './collection.ts';
+import type { Student } from './origin.ts';
+
+/** What a collection knows about one of its machines. */
+interface Machine {
+  readonly machine: LabResult['machine'];
+  readonly student: Student | null;
+  readonly files: ReadonlySet<string>;
+  readonly records: readonly LabResult[];
+}
 
 /** Returns a distinct name for each machine. A student's name stays on all of that student's machines. */
 export function machineNames(machines: readonly Machine[]): string[] {
@@ -21,7 +30,7 @@ export function machineNames(machines: readonly Machine[]): string[] {
 }
 
 /** Returns a name such as `AMD EPYC, 2 CPUs, virtual (kvm)` for each kind. */
-export function kindNames(kinds: readonly Kind[]): string[] {
+export function kindNames(kinds: readonly Pick<Machine, 'machine'>[]): string[] {
   const cpus = distinctCpuNames(kinds.map(({ machine }) => machine));
   return kinds.map(({ machine: { topology, os } }, at) => {
     const virtual = os.virt === null ? '' : `, virtual (${os.virt})`;
