@@ -14,7 +14,7 @@ import type { SimulatedMachine } from '../../src/simulate/machine.ts';
 import { machineOfRun } from '../../src/simulate/traffic/machine-of-run.ts';
 import { median } from '../../src/stats/median.ts';
 
-const MACHINE = 'zen3-kvm-2c';
+const MACHINE = 'epyc-kvm-2c';
 const LABS = new Set(['counters', 'ringbuf', 'pinning', 'locks', 'barriers']);
 /** The workloads of the NUMA lab's first table, by their scenarios. */
 const WORKLOADS = new Map([

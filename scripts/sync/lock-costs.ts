@@ -12,7 +12,7 @@ import { withColumns } from '../../src/results/values/overview-table.ts';
 import { platformOf, recordLink } from './record-origin.ts';
 import { withRows } from './table-excerpt.ts';
 
-const RUN = 'reports/gallery/zen3-kvm-2c/locks.json';
+const RUN = 'reports/gallery/epyc-kvm-2c/locks.json';
 const OPTIONS = { columns: 80, colour: false };
 /** An unfair and a FIFO spinlock, an unfair lock that sleeps, and the library's lock. The README's text describes them. */
 const README_LOCKS: readonly string[] = ['tas', 'ticket', 'futex', 'mutex()'];

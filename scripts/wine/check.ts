@@ -6,7 +6,7 @@ import { readmeExample } from '../readme-example.ts';
 import type { Wine } from './wine.ts';
 
 const OUT = 'reports/wine';
-const LINUX_RUN = 'reports/gallery/zen3-kvm-2c/latency.json';
+const LINUX_RUN = 'reports/gallery/epyc-kvm-2c/latency.json';
 const EXERCISE = 'labs/distributed/nodes/exercises/0.1-pass-it-on';
 const PROGRAM = 'producer-consumer.mjs';
 

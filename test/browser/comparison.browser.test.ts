@@ -30,7 +30,7 @@ describeInBrowser('a comparison in a browser', (pages) => {
   test('on a phone, the summary shows both machines without scrolling', async () => {
     const path = join(pages.folder(), 'phone.html');
     const labs = new Set(['counters', 'numa']);
-    const sides = ['zen3-kvm-2c', 'xeon-kvm-2c'].map((name) => referenceSide(name, labs)!);
+    const sides = ['epyc-kvm-2c', 'xeon-kvm-2c'].map((name) => referenceSide(name, labs)!);
     writeFileSync(path, (await shownComparison(sides)).page());
     await pages.visit(
       pathToFileURL(path).href,

@@ -27,7 +27,7 @@ test('a lab or a case that one side lacks is in no mean over all sides', async (
 });
 
 test('what the simulation does not model has no ratio, and is in no mean', async () => {
-  const sides = ['zen3-kvm-2c', 'laptop.simulated'].map((name) => recordedSide(name, new Set(['numa'])));
+  const sides = ['epyc-kvm-2c', 'laptop.simulated'].map((name) => recordedSide(name, new Set(['numa'])));
   const { tables, means, notes } = await compare(sides);
   const rows = (isBandwidth: boolean) =>
     tables.flatMap(({ quantity, section, rows }) =>

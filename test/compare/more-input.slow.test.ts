@@ -29,7 +29,7 @@ async function answersOf(...sides: Side[]) {
 describe.each(['locks', 'counters', 'barriers', 'ringbuf', 'speedup'])('%s on both real machines', async (lab) => {
   const labs = new Set([lab]);
   const sideOf = (name: string, quick = new Set<string>()) => reconcludedSide(referenceSide(name, labs, quick)!);
-  const [epyc, xeon] = [await sideOf('zen3-kvm-2c'), await sideOf('xeon-kvm-2c')];
+  const [epyc, xeon] = [await sideOf('epyc-kvm-2c'), await sideOf('xeon-kvm-2c')];
   const before = await answersOf(epyc, xeon);
 
   test.each(SIMULATED)('keeps its answers beside %s', async (name) => {
@@ -42,7 +42,7 @@ describe.each(['locks', 'counters', 'barriers', 'ringbuf', 'speedup'])('%s on bo
   });
 
   test('keeps its answers with a suite in the folder', async () => {
-    const folder = { ...epyc, runs: [...epyc.runs, ...(await sideOf('zen3-kvm-2c', labs)).runs] };
+    const folder = { ...epyc, runs: [...epyc.runs, ...(await sideOf('epyc-kvm-2c', labs)).runs] };
     const after = await answersOf(folder, await sideOf('xeon-kvm-2c', labsOf([folder], 'quick')));
     expect(after.decided).toEqual(expect.arrayContaining(before.decided));
     expect(after.factors).toBeGreaterThanOrEqual(before.factors);
@@ -57,7 +57,7 @@ describe('a folder with a suite and a full run', async () => {
   };
   const xeon = await folderOf('xeon-kvm-2c');
 
-  test.each(['zen3-kvm-2c', 'xeon-4s.simulated'])(
+  test.each(['epyc-kvm-2c', 'xeon-4s.simulated'])(
     'has all findings on its page beside %s, and no claim of a guest’s cache',
     async (name) => {
       const { labs: compared, page } = await shownComparison([xeon, await folderOf(name)]);

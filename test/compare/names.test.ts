@@ -31,8 +31,8 @@ test.for([
   ['/home/ann/zen3/ringbuf.json /home/ann/zen5/ringbuf-far.json', 'zen3,zen5'],
   ['zen3/reports/ringbuf/ID.json zen5/suite.json.gz', 'zen3,zen5'],
   ['zen3\\ringbuf.json zen5\\ringbuf.json', 'zen3,zen5'],
-  ['mine/ringbuf.json zen3-kvm-2c', 'mine,zen3-kvm-2c'],
-  ['reports/ringbuf/ID.json zen3-kvm-2c', 'AMD EPYC,zen3-kvm-2c'],
+  ['mine/ringbuf.json epyc-kvm-2c', 'mine,epyc-kvm-2c'],
+  ['reports/ringbuf/ID.json epyc-kvm-2c', 'AMD EPYC,epyc-kvm-2c'],
   ['/home/ann/ringbuf.json /home/ann/new.json', 'ringbuf,new'],
   ['reports/ringbuf/ID.json reports/ringbuf/ID.json', 'AMD EPYC 1,AMD EPYC 2'],
 ])('equal CPUs in %s are called %s', ([paths, names]) => {

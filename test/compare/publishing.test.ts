@@ -29,7 +29,7 @@ const without = (run: LabResult, subject: string): LabResult => ({
 });
 
 async function inGallery(file: string) {
-  const paths = [`zen3-kvm-2c/${file}`, `xeon-kvm-2c/${file}.gz`].map((path) =>
+  const paths = [`epyc-kvm-2c/${file}`, `xeon-kvm-2c/${file}.gz`].map((path) =>
     join(import.meta.dirname, '../../reports/gallery', path),
   );
   const { sides } = await readSides(paths.map((path) => [path, path] as const));

@@ -53,7 +53,7 @@ test.each(referenceNames().filter((name) => name !== 'xeon-kvm-2c'))(
   async (name) => {
     const sides = ['xeon-kvm-2c', name].map((machine) => referenceSide(machine, new Set(SUITE))!);
     const { keyRows } = await compare(sides);
-    const hasOneDistance = ['zen3-kvm-2c', 'zen5-kvm-2c', 'laptop.simulated'].includes(name);
+    const hasOneDistance = ['epyc-kvm-2c', 'zen5-kvm-2c', 'laptop.simulated'].includes(name);
     expect(keyRows.filter(({ kind }) => kind === 'basic').map(({ cost }) => cost)).toEqual(
       BASIC_COST_IDS.filter((id) => id !== 'far-handoff' || !hasOneDistance),
     );

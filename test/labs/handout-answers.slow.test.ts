@@ -39,7 +39,7 @@ const MACHINE_DEPENDENT = ['counters 4', 'ringbuf 7 throughput', 'speedup 6 leng
 /** The Xeon's run has no section that times every acquisition. */
 const ONLY_ON_EPYC = ['locks 5 ticket', 'locks 5 futex'];
 
-const MACHINES = ['xeon-kvm-2c', 'zen3-kvm-2c'];
+const MACHINES = ['xeon-kvm-2c', 'epyc-kvm-2c'];
 /** It has runs of only some labs. */
 const PARTIAL_MACHINE = 'zen5-kvm-2c';
 

@@ -76,7 +76,7 @@ test.for<[string, Pick<DistanceEffect, 'slowdown' | 'isClear'>, RegExp]>([
 });
 
 test('a stored run whose section has moved to --thorough still gets today’s words', async () => {
-  const { record } = await readRun('reports/gallery/zen3-kvm-2c/locks.json');
+  const { record } = await readRun('reports/gallery/epyc-kvm-2c/locks.json');
   expect(record.sections.map(({ id }) => id)).toContain('map');
   expect(record.hasStoredText).toBeUndefined();
 });

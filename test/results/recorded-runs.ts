@@ -26,7 +26,7 @@ export function recordedRun(name: string, lab?: string): AnyRun {
   return readResults(readResultFile(recordedPath(name))).runs.find((run) => (lab ?? run.lab.name) === run.lab.name)!;
 }
 
-/** As `referenceSide`. @param machine - `zen3-kvm-2c`, or one with a suite, such as `laptop.simulated`. */
+/** As `referenceSide`. @param machine - `epyc-kvm-2c`, or one with a suite, such as `laptop.simulated`. */
 export function recordedSide(machine: string, labs: ReadonlySet<string>): Side<AnyRun> {
   const names = machine.endsWith('.simulated') ? [machine.replace('simulated', 'suite')] : [...labs];
   const runs = names.flatMap((name) => readNamed(recordedPath(name), name));

@@ -151,7 +151,7 @@ test('labels on one host change neither isSameMachine, nor the summary of a gate
 });
 
 test('the JSON’s headline is the answer of the other formats', () => {
-  const sides = ['zen3-kvm-2c/ladder.json', 'xeon-kvm-2c/ladder.json.gz'].map((file) =>
+  const sides = ['epyc-kvm-2c/ladder.json', 'xeon-kvm-2c/ladder.json.gz'].map((file) =>
     join(PROJECT, 'reports/gallery', file),
   );
   const [json, markdown] = callAll(
