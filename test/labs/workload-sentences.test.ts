@@ -152,7 +152,7 @@ describe('counters', () => {
       'faster',
       /4\.0x as fast\. With 100 ns of think time between additions, cas-backoff is 4\.0x as fast as cas-loop\./,
     ],
-    ['faster', 'undecided, faster', /4\.0x as fast\. While/],
+    ['faster', 'undecided, faster', /4\.0x as fast\. In the tight loop, one thread keeps/],
     ['equal', 'slower', /backoff gives a CAS loop no clear speedup\.$/],
     ['slower', 'slower', /^Unexpectedly, with 2 threads \(tight loop\), cas-loop is 4\.0x as fast/],
     ['undecided, faster', 'slower', /too noisy to decide\.$/],
