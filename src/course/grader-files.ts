@@ -27,8 +27,8 @@ export function graderFiles(found: FoundExercise): string[] {
   for (const file of files) {
     if (!MODULE.test(file)) continue;
     const code = file === declaration ? studentDeclaration(found) : withoutTypes(readFileSync(file, 'utf8'));
+    // A teacher's exercises may share modules.
     for (const { node } of nodesOf(parse(code, { ecmaVersion: 'latest', sourceType: 'module' })))
-      // A teacher's exercises may share modules.
       for (const path of filesNamedBy(node, dirname(file)))
         if (path !== solution && pathWithin(dirname(folder), path) !== null) files.add(path);
   }

@@ -55,5 +55,7 @@ test('a lab that imports a name which src/lab.ts no longer exports is sent to th
   mkdirSync(join(checkout, 'labs/mine'));
   const lab = "import { fewerCpusThan } from '../../src/lab.ts';\nexport default { lacks: fewerCpusThan(2) };";
   writeFileSync(join(checkout, 'labs/mine/lab.ts'), lab);
-  expect(() => npmRun(checkout, 'lab mine --list')).toThrow(/'fewerCpusThan'.*what src\/lab\.ts exports.*CHANGELOG\.md/s);
+  expect(() => npmRun(checkout, 'lab mine --list')).toThrow(
+    /'fewerCpusThan'.*what src\/lab\.ts exports.*CHANGELOG\.md/s,
+  );
 });
