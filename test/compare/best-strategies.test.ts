@@ -141,7 +141,7 @@ describe('the verdict', () => {
 
   test.each([80, 50])('six machines keep each winner beside its price in %i columns', async (columns) => {
     const runs = [10, 10, 10, 50, 50, 80].map((ns) => ringRun({ ...cached, 'spsc-lamport': ns }));
-    const lines = (await onMachines(...runs)).screen(columns);
+    const lines = (await onMachines(...runs)).tableLines(columns);
     expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(columns);
     expect(lines.join('\n')).toMatch(/^ +spsc-cached +2\.0x slower/m);
     expect(lines.join('\n')).toMatch(/^ +spsc-cached .*50 M\/s$/m);

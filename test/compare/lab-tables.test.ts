@@ -93,7 +93,7 @@ describe('one lab', () => {
   });
 
   test.each([80, 40])('five machines keep all their values in %i columns', async (columns) => {
-    const lines = (await onMachines(...[4, 5, 8, 20, 25].map(cached))).screen(columns);
+    const lines = (await onMachines(...[4, 5, 8, 20, 25].map(cached))).tableLines(columns);
     expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(columns);
     for (const value of ['250 M/s', '200 M/s', '50 M/s', '40 M/s', '25x', '4.0x'])
       expect(rounded(lines.join())).toContain(value);

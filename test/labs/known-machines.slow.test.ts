@@ -161,8 +161,6 @@ test.each(['locks', 'speedup', 'rwlocks'])(
       .map(({ times }) => Math.max(...times.values()) / Math.min(...times.values()));
     for (const speeds of [compared, collected])
       expect(new Set(speeds.map((one) => one?.toFixed(1)))).toEqual(new Set(['2.0']));
-    // Without a sole winner, the table of ties comes on top of the lab's own table.
-    const tieLines = answer.opening.tables[1] === answer.opening.table ? 6 : 0;
-    expect(linesOf((output) => printComparisonScreen(output, answer)).length).toBeLessThan(40 + tieLines);
+    expect(linesOf((output) => printComparisonScreen(output, answer)).length).toBeLessThan(40);
   },
 );
