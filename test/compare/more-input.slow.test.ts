@@ -15,8 +15,10 @@ const SIMULATED = referenceNames().filter((name) => name.endsWith('.simulated'))
 async function answersOf(...sides: Side[]) {
   const [{ workloads, findings, shaded }] = (await answerFor(sides)).opening.labs;
   const shared = workloads.filter(({ sides: [first, second] }) => first && second);
+  // A workload's name gives its size only while that is the same on all machines.
+  const unsized = (name: string) => name.replace(/^\d+ threads on \d+ CPUs$/, 'oversubscription');
   const namesOf = (...verdicts: string[]) =>
-    shared.flatMap((own) => (verdicts.includes(own.verdict) ? own.workload : []));
+    shared.flatMap((own) => (verdicts.includes(own.verdict) ? unsized(own.workload) : []));
   return {
     decided: namesOf('same', 'differs'),
     changed: namesOf('differs'),

@@ -31,7 +31,7 @@ test('what the files of a pack import is in it', () => {
     .flatMap(({ name, path }) => importsOf({ path: name, text: readFileSync(path, 'utf8') }))
     .filter(({ target, typeOnly }) => !typeOnly && !/^(?:node:|#)/.test(target) && !builtinModules.includes(target))
     // Exercises import crosscore by its name, which the loader hooks resolve to src/.
-    .map(({ target }) => target.replace(/^crosscore$/, 'crosscore/handles/index'))
+    .map(({ target }) => target.replace(/^crosscore$/, 'crosscore/library/index'))
     .map((target) => target.replace(/^crosscore\/(.+)/, 'src/$1.ts'));
   expect(imports.length).toBeGreaterThan(1000);
   const packageOf = (target: string) => target.split('/', target.startsWith('@') ? 2 : 1).join('/');

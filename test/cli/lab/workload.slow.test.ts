@@ -112,8 +112,8 @@ test('two give a shaded table', async () => {
   expect(record.headline).toBe(
     'With critical section 0 ns and think time 0 ns to 50 ns, ttas is 2.0x to 3.0x as fast as futex; with critical section 100 µs and think time 0 ns to 50 ns, nothing is clearly faster than futex',
   );
-  const [row] = /<th scope="row"><a [^>]*>50 ns outside<.*?<\/tr>/.exec(page)!;
-  expect(row.split(/<.*?>/).filter(Boolean)).toEqual(['50 ns outside', '100 ns', '450 ns', '200 ns']);
+  const [row] = /<th scope="row"><b><a [^>]*>50 ns outside<.*?<\/tr>/.exec(page)!;
+  expect(row.split(/<.*?>/).filter((text) => text.trim())).toEqual(['50 ns outside', '100 ns', '450 ns', '200 ns']);
 });
 
 test('a tunable is swept for the algorithms that have it, beside the baseline', async () => {

@@ -165,7 +165,7 @@ test('--markdown opens with the gate and the slower case, and keeps the exit cod
   const [open] = stdout.split('<details>');
   expect(open).toMatch(/^## .*\n\n\*\*Gate failed: a case is slower\.\*\*/);
   expect(open.match(/^.*\| (slower|same|inconclusive) \|$/gm)).toEqual([
-    expect.stringMatching(/spsc-cached, js \| [\d.]+ ns \| [\d.]+ ns \| 0\.33\dx \(.*\) \| slower \|$/),
+    expect.stringMatching(/spsc-cached, js(?: \| [\d.]+ ns \(.*?\)){2} \| 0\.33\dx \(.*\) \| slower \|$/),
   ]);
   expect(stdout).not.toContain('Page:');
 });
