@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import { shownSummaries } from '../../src/report/charts/shown-summaries.ts';
 import { renderPage } from '../../src/report/page/page.ts';
 import { headlineCases, scoreboardOf, scoresIn } from '../../src/report/scoreboard/scoreboard.ts';
@@ -39,6 +40,13 @@ test('a cell has its time, with a mark if that is uncertain', () => {
     'mcs-park': 'best 100 ns',
     mcs: 'slower ~150 ns†',
     futex: 'slower 200 ns',
+    ticket: 'slower 900 ns',
+  });
+});
+
+test('in two runs, a value is clearly slower if both put it far behind the fastest', () => {
+  expect(standings(mergeRuns([locks, locks]), 'contended')).toMatchObject({
+    mcs: expect.stringMatching(/†$/),
     ticket: 'slower 900 ns',
   });
 });
