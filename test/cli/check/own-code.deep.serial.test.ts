@@ -1,7 +1,7 @@
 /** The three commands on a user's own module. */
 
 import { existsSync, globSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { stressAdapter } from '../../../src/check/stress/adapter/stress-adapter.ts';
 import type { LabResult } from '../../../src/results/format/schema.ts';
@@ -107,7 +107,7 @@ test.each([
   const { overview, command }: LabResult = JSON.parse(readFileSync(result, 'utf8'));
   const pairs = screenFindings(overview).map(({ figure }) => new Set(figure.cells.map((id) => id.split('/')[2])));
   expect(pairs).toContainEqual(new Set(['mine', `${object}()`]));
-  expect(command).toContain(`lab:${lab} -- ${file}`);
+  expect(command).toContain(`lab:${lab} -- ./${basename(file)}`);
 });
 
 test('a sweep has a column for each value, in order, and concludes about the user’s lock', { timeout: 0 }, async () => {

@@ -27,7 +27,10 @@ test('one file is offered the reference machines that ran its lab, and --with co
   expect(offer.stdout).toContain(`npm run compare -- ${mine} --with ${reference.from}\n`);
   expect(offer.stdout).toMatch(/of\s+36\s+published/);
   expect([offer.code, chosen.code, unknown.code]).toEqual([3, 0, 2]);
-  expect(JSON.parse(chosen.stdout).sides.map(({ from }: { from: string }) => from)).toEqual([mine, reference.from]);
+  expect(JSON.parse(chosen.stdout).sides.map(({ from }: { from: string }) => from)).toEqual([
+    './mine.json',
+    reference.from,
+  ]);
   expect(unknown.stderr).toContain(reference.from);
 });
 
