@@ -175,3 +175,10 @@ test('a busy machine makes the answer provisional', async () => {
   const busy = { ...cached, cells, environment: { ...cached.environment, otherLoadPct: 50 } };
   expect((await onMachines(cached, busy)).lead).toMatch(/^Provisional: /);
 });
+
+test('a table whose only column is a backend names it once', async () => {
+  const run = concludedFrom(await plannedFor(['latency', '--backend', 'wasm']), () => 100);
+  const { answer } = await onMachines(run, run);
+  const titles = answer.opening.labs[0].tables.map(({ title }) => title);
+  expect(titles).toContain('Handoff between spinning threads (WebAssembly)');
+});
