@@ -63,7 +63,7 @@ export function moduleUrl(url) {
   const source = sourcePath(fileURLToPath(url));
   if (!source.startsWith(PROJECT + sep)) return url;
   const built = DIST + source.slice(PROJECT.length).replace(/\.ts$/, '.js');
-  return existsSync(built) ? new URL(url.search, pathToFileURL(built)) : url;
+  return existsSync(built) ? Object.assign(pathToFileURL(built), { search: url.search }) : url;
 }
 
 /** The folders from which a user may have copied a file. A workspace that was started in a checkout was in the first. */

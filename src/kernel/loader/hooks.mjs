@@ -4,7 +4,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { registerHooks, stripTypeScriptTypes } from 'node:module';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+// A user's file may replace the global `URL` before these hooks run.
+import { fileURLToPath, pathToFileURL, URL } from 'node:url';
 import { moduleUrl, ownSource } from '../../io/paths.mjs';
 
 const TYPESCRIPT = /^file:[^?]*\.ts(?:\?|$)/;
