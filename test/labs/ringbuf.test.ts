@@ -87,6 +87,18 @@ test('a p99 near the jitter is marked in the table, and the chart draws the floo
   expect(await renderPage(record, { fileName: 'run.json', sha256: '' })).toContain('"yMin":800');
 });
 
+test.each([
+  ['far above the jitter', 10, 50],
+  ['saturated', 1e6, 1e6],
+])('the mark of the jitter is not explained if all cases are %s', (_, jitterNs, ns) => {
+  const measured = runOf(['load'], () => ns);
+  const cells = measured.cells.map((cell) => ({
+    ...cell,
+    trials: cell.trials.map((trial) => ({ ...trial, jitterNs })),
+  }));
+  expect(renderTable(summarize({ ...measured, cells })[0], { columns: 100, colour: false })).not.toContain('*');
+});
+
 test('a saturated case shows no latency', () => {
   // An invented case delivers one item per latency: 200,000 a second.
   const record = runOf(['load'], () => 5000);

@@ -77,10 +77,11 @@ export function p99Text({ p99Ns, isDecidedByMachine }: LoadPoint): string {
 
 const FLOOR_MARK = '* ';
 
-/** Explains the mark of `p99Text`; empty without a floor. */
-export function floorNote([first]: readonly LoadPoint[]): string {
-  return first?.floorNs
-    ? `${FLOOR_MARK}This p99 is ${BY_MACHINE} (${duration(first.floorNs)}), and is not ranked.`
+/** Explains the mark of `p99Text`; empty if no p99 has it. A saturated point shows no p99. */
+export function floorNote(points: readonly LoadPoint[]): string {
+  const marked = points.find((point) => point.isDecidedByMachine && !point.isSaturated && point.p99Ns !== null);
+  return marked?.floorNs
+    ? `${FLOOR_MARK}This p99 is ${BY_MACHINE} (${duration(marked.floorNs)}), and is not ranked.`
     : '';
 }
 
