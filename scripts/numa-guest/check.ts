@@ -135,7 +135,9 @@ async function checkObjects(lab: string, flags: string): Promise<void> {
 /** The CPUs on which the threads found themselves, and what sysfs says that these share, must fit each row's name. */
 async function checkDistances(): Promise<void> {
   const cells = await measure('ringbuf', '--section distance --subjects ring');
-  const expected = { 'SMT siblings': 'core', 'same L3': 'L3', 'another socket': 'nothing' };
+  // A lab does not claim a shared L3 cache in a guest that it recognizes as virtual.
+  const sameL3 = topology.trust === 'virtual' ? 'two cores' : 'same L3';
+  const expected = { 'SMT siblings': 'core', [sameL3]: 'L3', 'another socket': 'nothing' };
   for (const [name, shared] of Object.entries(expected)) {
     const cell = cells.find(({ label }) => label === `ring(), ${name}`);
     const pairs = new Set(cell?.trials.map(({ perThread }) => perThread.map(({ cpu }) => cpu).join()));
