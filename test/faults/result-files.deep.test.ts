@@ -321,7 +321,9 @@ describe.skipIf(!isPosix)('npm run report', () => {
       const { status, stderr } = run(`${REPORT} "$FILE" > /dev/full`, { FILE });
       expect(stderr).toMatch(/^.*standard output.*ENOSPC.*\n$/);
       expect(status).toBe(2);
-      expect(readFileSync(FILE.replace('.json', '.html'), 'utf8')).toMatch(/<\/html>\s*$/);
+      expect(readFileSync(FILE.replace('.json', '.html'), 'utf8')).toMatch(
+        /<\/html>\n<!-- crosscore sha256:\w+ -->\n$/,
+      );
     },
   );
 
@@ -329,6 +331,6 @@ describe.skipIf(!isPosix)('npm run report', () => {
     const folder = temporaryFolder({ 'run.json': text });
     const { stderr } = run(`${REPORT} "$FILE" | true`, { FILE: join(folder, 'run.json') });
     expect(stderr).toBe('');
-    expect(readFileSync(join(folder, 'run.html'), 'utf8')).toMatch(/<\/html>\s*$/);
+    expect(readFileSync(join(folder, 'run.html'), 'utf8')).toMatch(/<\/html>\n<!-- crosscore sha256:\w+ -->\n$/);
   });
 });
