@@ -25,9 +25,9 @@ export function sourceLink(file: string, sourceRoot: string | undefined): Html {
 
 /** A page stands beside its result file. */
 export function resultLink(fileName: string): Html {
-  return html`<a href="./${encodeURIComponent(fileName)}"><code class="hash">${fileName}</code></a>`;
+  return html`<a href="./${urlOf([fileName])}"><code class="hash">${fileName}</code></a>`;
 }
 
 function urlOf(parts: readonly string[]): string {
-  return parts.map(encodeURIComponent).join('/');
+  return parts.map((part) => encodeURIComponent(part.toWellFormed())).join('/');
 }
