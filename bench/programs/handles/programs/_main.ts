@@ -10,7 +10,8 @@ export interface Costs {
 const [group, name] = process.argv.slice(2);
 const { programs }: { programs: Programs } = await import(new URL(`${group}.js`, import.meta.url).href);
 const output = name === undefined ? Object.keys(programs) : await costsOf(programs[name]);
-process.stdout.write(JSON.stringify(output), () => process.exit()); // also ends the program's threads
+// The exit also ends the program's threads. Right after large allocations it can deadlock, as in nodejs/node#54918.
+process.stdout.write(JSON.stringify(output), () => setTimeout(() => process.exit(), 50));
 
 async function costsOf(program: () => Promise<number>): Promise<Costs> {
   const timeNs = await program();

@@ -22,7 +22,7 @@ async function timeResults(name: string, count: number): Promise<number> {
   const workers = pool({ threads: 2 });
   const [tasks, ids] = [workers.module(import.meta.url), listOf(count, (id) => id)];
   const timeNs = await timeWarm(count, async () => assert.equal((await tasks.map(name, ids)).length, count));
-  await workers.close(); // as in timeMap
+  await workers.close();
   return timeNs;
 }
 
@@ -30,7 +30,6 @@ async function timeMap(items: readonly unknown[]): Promise<number> {
   const workers = pool({ threads: 2 });
   const map = async (): Promise<void> => assert.equal((await workers.map(items, import.meta.url)).at(-1), 1);
   const timeNs = await timeWarm(items.length, map);
-  // Node.js 26 can hang in a process.exit() right after large allocations, while a compiler thread awaits a collection.
   await workers.close();
   return timeNs;
 }
