@@ -47,7 +47,7 @@ async function run(flags: string) {
   const made = await planned(flags);
   const record = concluded(made.lab, recordOf(made, timeOf), subjects);
   expect(record.warnings.map(({ code }) => code)).not.toContain('analysis/failed');
-  return { record, page: await renderPage(record, { name: 'run.json', sha256: '' } as never) };
+  return { record, page: await renderPage(record, { fileName: 'run.json', sha256: '' }) };
 }
 
 describe('values', () => {
