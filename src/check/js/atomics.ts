@@ -99,7 +99,7 @@ export const simulatedAtomics = {
   pause(): void {},
 } as unknown as typeof Atomics;
 
-/** A plain read that is marked `[racy: NAME]`. */
+/** A plain read or an atomic load that is marked `[racy: NAME]`. */
 export function racyRead(array: Int32Array, index: number): number {
   const view = viewBehind(array);
   return view ? fromCell(view, running().perform({ kind: 'racyRead', cell: cellOf(view, index) })) : array[index];

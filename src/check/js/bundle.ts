@@ -74,9 +74,19 @@ export function withMarks(source: string): string {
   const text = source.includes('[explored as')
     ? source.replace(/ = [^;\n]+;(?=.*\[explored as (-?\d+)\])/g, ' = $1;')
     : source;
-  const markRacy = (read: string, words: string, index: string, at: number): string =>
-    isRacy({ text } as KernelSource, at, read) ? `$racyRead(${words}, ${index})` : read;
-  return text.includes('[racy:') ? text.replace(/([\w.#]+)\[(\w+)\]/g, markRacy) : text;
+  return text.includes('[racy:') ? withRacyLoads(withRacyReads(text)) : text;
+}
+
+function withRacyReads(text: string): string {
+  return text.replace(/([\w.#]+)\[(\w+)\]/g, (read, words, index, at) =>
+    isRacy({ text } as KernelSource, at, read) ? `$racyRead(${words}, ${index})` : read,
+  );
+}
+
+function withRacyLoads(text: string): string {
+  return text.replace(/Atomics\.load(?=(\([^;\n]*))/g, (load, args, at) =>
+    isRacy({ text } as KernelSource, at, args) ? '$racyRead' : load,
+  );
 }
 
 /** @param entries - of a list, the exports are the modules, named `m0`, `m1` and so on. */

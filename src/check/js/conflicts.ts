@@ -8,12 +8,15 @@ import { MAX_CELLS, MAX_WORDS, type Memory } from './memory.ts';
 
 /** For each word, a bit for each thread that reads it, and one for each that writes it. */
 const WRITERS = 8;
+const THREAD_BITS = 0xffff;
+/** A read of the word is allowed to race, so the order of its plain writes matters too. */
+const HAS_RACY_READ = 0x10000;
 const ON_PORTS: ReadonlySet<Kind> = new Set(['channel', 'send', 'receive', 'deliver', 'listen', 'close']);
 
 export class Conflicts {
-  readonly #seen = new Uint16Array(MAX_WORDS);
+  readonly #seen = new Uint32Array(MAX_WORDS);
   /** What was seen before the last `update`. */
-  readonly #known = new Uint16Array(MAX_WORDS);
+  readonly #known = new Uint32Array(MAX_WORDS);
 
   /** For each cell, a bit for each thread that accesses it in any way. */
   readonly #users = new Uint8Array(MAX_CELLS);
@@ -33,13 +36,14 @@ export class Conflicts {
     const bit = 1 << (thread + (writes(step) ? WRITERS : 0));
     this.#seen[word] |= bit;
     this.#seen[lastWord] |= bit;
+    if (step.kind === 'racyRead') this.#seen[word] |= HAS_RACY_READ;
   }
 
   has(thread: number, step: Step): boolean {
     if (step.kind === 'ghost' || step.kind === 'woken') return step.operand === 1;
     if (!this.#counts(step)) return isAlwaysVisible(step);
     const { word, lastWord } = this.#memory.cells[step.cell];
-    const others = (this.#known[word] | this.#known[lastWord]) & ~(0x101 << thread);
+    const others = (this.#known[word] | this.#known[lastWord]) & THREAD_BITS & ~(0x101 << thread);
     return (writes(step) ? others : others >> WRITERS) !== 0;
   }
 
@@ -58,7 +62,7 @@ export class Conflicts {
 
   /** For a replay, which must be able to preempt anywhere. */
   assumeAll(): void {
-    this.#known.fill(0xffff);
+    this.#known.fill(THREAD_BITS);
     this.#includesPlain = true;
   }
 
@@ -70,7 +74,9 @@ export class Conflicts {
   }
 
   #counts({ kind, cell }: Step): boolean {
-    if (kind === 'read' || kind === 'write') return this.#includesPlain;
+    if (kind === 'read') return this.#includesPlain;
+    if (kind === 'write')
+      return this.#includesPlain || (this.#seen[this.#memory.cells[cell].word] & HAS_RACY_READ) !== 0;
     return cell >= 0 && !ON_PORTS.has(kind);
   }
 }

@@ -30,7 +30,7 @@ export function sumUsedShards(shards: Words, seats: Words, strideWords: i32, thr
   // Ends at the first unused seat.
   for (let seat: i32 = 0; seat < threads && isUsed(seats, seat); seat++) {
     const shard = Math.imul(seat, strideWords);
-    // [relaxed] pairs with the plain store of the shard's owner, as in per-thread.ts
+    // [relaxed] [racy: shard] pairs with the plain store of the shard's owner, as in per-thread.ts
     const count = Atomics.load(shards, shard);
     const next: i32 = (sum + count) | 0;
     const hasOverflowed = count < 0 ? next > sum : next < sum;

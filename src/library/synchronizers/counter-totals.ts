@@ -98,7 +98,8 @@ export class Shards implements Total {
 
   #checkpointsOf(seat: i32): Checkpoints {
     const at = seat * this.strideWords;
-    const readCount = (): i32 => Atomics.load(this.words, at); // [relaxed] pairs with the plain store in tryAdd
+    // [relaxed] [racy: at] pairs with the plain store in tryAdd
+    const readCount = (): i32 => Atomics.load(this.words, at);
     this.#checkpoints[seat] ??= new Checkpoints(this.words.subarray(at + SHARD_CHECKPOINTS), 1, readCount);
     return this.#checkpoints[seat];
   }

@@ -196,3 +196,22 @@ const count = (lock, words) => { lock.lock(); words[0]++; lock.unlock(); };`;
   ];
   expect(await verdictsOf(scenarios, head)).toEqual(['ok', 'ok', 'ok', 'race', 'race']);
 });
+
+test('reading a counter or a size during a change is no race, and each value that it can have is tried', async () => {
+  const head = "import assert from 'node:assert'; import { counter, ring } from 'crosscore';";
+  const counting = (amount: number, read: string) =>
+    `{ setup: () => ({ count: counter(), words: new Int32Array(new SharedArrayBuffer(4)) }),
+       threads: [
+         ({ count, words }) => { count.add(${amount}); words[0] = 1; count.add(1); count.add(1); },
+         ({ count, words }) => { ${read} },
+       ] }`;
+  const scenarios = [
+    counting(1, 'assert(count.value <= 3)'),
+    counting(2 ** 40, 'assert(count.value >= 0)'),
+    counting(1, "assert(count.value !== 2, 'saw 2')"),
+    counting(1, 'if (count.value === 3) return words[0];'),
+    `{ setup: () => ring({ algorithm: 'mpmc-mutex' }),
+       threads: [(queue) => queue.push(1), (queue) => assert(queue.size <= 1)] }`,
+  ];
+  expect(await verdictsOf(scenarios, head)).toEqual(['ok', 'ok', expect.stringContaining('saw 2'), 'race', 'ok']);
+});
