@@ -76,7 +76,7 @@ function printDocuments(output: TextOutput, students: readonly Student[]): void 
     'These files may have written answers. Read them, and mark the rows with the status "see file":',
     'yellow',
   );
-  for (const path of documents) output.line(`  ${printable(path)}`);
+  for (const { origin } of documents) output.line(`  ${printable(origin)}`);
 }
 
 function withoutModelAnswers(handout: Handout): Handout {

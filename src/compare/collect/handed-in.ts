@@ -27,8 +27,11 @@ const MAY_HOLD_RUNS = /\.json\b|\.(?:gz|zip|html?|txt)$|^[^.]+$/i;
 export const TAR: RegExp = /\.(?:tar|tgz|tar(?: ?\(\d+\)|-\d+)?\.gz)$/i;
 const OTHER_ARCHIVE = /\.(?:7z|rar|tar\.\w+|bz2|xz|zst)$/i;
 
+/** Returns the CRC-32 of a file's content, as a zip file stores it, or 0 if the file cannot be read. */
+export type Checksum = () => number;
+
 /** Receives files that are not wanted by their name, such as pictures, and empty folders, which end in `/`. */
-type OnSkipped = (path: string) => void;
+type OnSkipped = (path: string, checksum?: Checksum) => void;
 
 interface Selection {
   readonly onSkipped: OnSkipped;
@@ -65,8 +68,18 @@ async function* inFolder(path: string, selection: Selection): AsyncGenerator<Han
     const inside = join(path, entry.name);
     if (entry.isDirectory()) yield* inFolder(inside, selection);
     else if (selection.isWanted(inside)) yield* inFile(inside, selection);
-    else selection.onSkipped(inside);
+    else selection.onSkipped(inside, fileChecksum(inside));
   }
+}
+
+/** Reads the file at most once, and only if it is asked to. */
+function fileChecksum(path: string): Checksum {
+  let checksum: number | undefined;
+  return () => (checksum ??= contentChecksum(fileContent(path)));
+}
+
+export function contentChecksum(content: HandedIn['content']): number {
+  return content instanceof UnreadableFile ? 0 : crc32(content);
 }
 
 function entriesOf(path: string) {
@@ -115,7 +128,7 @@ async function* inTar(
       for (const { index } of inside.matchAll(/\//g)) emptyFolders.delete(inside.slice(0, index + 1));
       if (entry.type === 'Directory') emptyFolders.add(inside.replace(/\/*$/, '/'));
       else if (selection.isWanted(inside)) yield* unpacked(inside, tarContent(entry), budget, selection);
-      else selection.onSkipped(inside);
+      else selection.onSkipped(inside, () => entry.checksum);
     }
     for (const folder of emptyFolders) selection.onSkipped(folder);
   } catch (cause) {
@@ -148,18 +161,19 @@ async function* inZip(
     zip = await open();
     budget.spend(zip.entryCount, 0);
     if (zip.entryCount === 0) selection.onSkipped(`${path}/`);
-    const files: { inside: string; entry: yauzl.Entry | null }[] = [];
+    const files: { inside: string; entry: yauzl.Entry; isWanted: boolean }[] = [];
     for await (const entry of zip.eachEntry()) {
       const name = nameOf(entry);
       if (name.endsWith('/') || name.split('/').some((part) => BY_MACHINE.test(part))) continue;
       const inside = `${path}/${name}`;
-      files.push({ inside, entry: selection.isWanted(inside) ? entry : null });
+      files.push({ inside, entry, isWanted: selection.isWanted(inside) });
     }
-    const sizes = files.map(({ entry }) => entry?.uncompressedSize ?? 0);
+    const sizes = files.map(({ entry, isWanted }) => (isWanted ? entry.uncompressedSize : 0));
     budget.spend(0, sum(sizes.filter((size) => size <= MAX_DATA_BYTES)));
-    for (const { inside, entry } of files) {
-      if (entry) yield* unpacked(inside, await entryContent(zip, entry), budget, selection);
-      else selection.onSkipped(inside);
+    for (const { inside, entry, isWanted } of files) {
+      const checksum = entry.crc32; // an entry would keep its whole archive in memory
+      if (isWanted) yield* unpacked(inside, await entryContent(zip, entry), budget, selection);
+      else selection.onSkipped(inside, () => checksum);
     }
   } catch (cause) {
     yield { path, content: unreadableArchive('zip', cause) };

@@ -1,5 +1,6 @@
 /** The entries of a tar file, which may be gzip-compressed. Nothing is written to the disk. */
 import { createRequire } from 'node:module';
+import { crc32 } from 'node:zlib';
 
 export interface TarHeader {
   readonly path: string;
@@ -11,6 +12,8 @@ export interface TarHeader {
 export interface TarEntry extends TarHeader {
   /** `null` if it was not asked for. */
   readonly bytes: Buffer | null;
+  /** The CRC-32 of its content. */
+  readonly checksum: number;
 }
 
 const require = createRequire(import.meta.url);
@@ -40,8 +43,10 @@ export function* tarEntries(archive: Buffer, needsBytes: (header: TarHeader) => 
       try {
         const bytes = needsBytes(header) ? Buffer.alloc(entry.size) : null;
         let length = 0;
-        entry.on('end', () => finished.push({ ...header, bytes }));
+        let checksum = 0;
+        entry.on('end', () => finished.push({ ...header, bytes, checksum }));
         entry.on('data', (part) => {
+          checksum = crc32(part, checksum);
           if (bytes) length += part.copy(bytes, length);
         });
       } catch (error) {

@@ -22,8 +22,8 @@ const OWN_EXERCISE = /^(?!(?:.*\/)?labs\/)(?:.*\/)?exercises\/[^/]+\/(?=exercise
 
 const TEMPLATE_FILE = /^(?:README\.md$|handouts\/(?:figures\/|\d[^/]*\.md$)|exercises\/[^/]+\/README\.md$)/;
 
-/** Returns their paths below the folder of the class. What was handed out counts only if it has changed. */
-export function answerDocuments({ files }: Student): string[] {
+/** What was handed out counts only if it has changed. */
+export function answerDocuments({ files }: Student): StudentFile[] {
   const roots = (marker: RegExp): string[] => [...new Set(files.flatMap(({ path }) => marker.exec(path)?.[0] ?? []))];
   const checkouts = roots(CHECKOUT);
   const templates = roots(TEMPLATE);
@@ -37,8 +37,7 @@ export function answerDocuments({ files }: Student): string[] {
   return files
     .filter(({ content, written }) => content === null && written === undefined)
     .filter(({ path }) => !WITHOUT_ANSWERS.some((pattern) => pattern.test(path)))
-    .filter((file) => !isHandedOut(file))
-    .map(({ origin }) => origin);
+    .filter((file) => !isHandedOut(file));
 }
 
 function relativePaths(roots: readonly string[], path: string): string[] {

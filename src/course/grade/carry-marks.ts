@@ -67,13 +67,17 @@ export function carryMarks(sheet: readonly SheetSection[], earlier: readonly Tab
   };
 }
 
-/** A spreadsheet may turn the answer 1/2 into a date, but leaves the id alone: a hash of the row's place, and one of its answer. */
+/**
+ * A spreadsheet may turn the answer 1/2 into a date, but leaves the id alone. The id has a hash of the row's place, one of
+ * its answer, and one of the files that the answer names.
+ */
 function unmarkedRow(
   handout: string,
   { heading, label, question, modelAnswer }: SheetQuestion,
   row: SheetRow,
 ): MarkedRow {
-  const id = `r${digest(handout, label, question, row.student)}-${answerDigest(row.answer)}`;
+  const files = row.checksums === undefined ? '' : `-${digest(row.checksums)}`;
+  const id = `r${digest(handout, label, question, row.student)}-${answerDigest(row.answer)}${files}`;
   return {
     ...row,
     handout,
@@ -102,7 +106,8 @@ function withMark(row: MarkedRow, earlier: TableRow): MarkedRow {
 function hasSameAnswer(row: TableRow, earlier: TableRow): boolean {
   // Sheets up to 0.10.0 named no files. A teacher who gave points for a blank row has found the file already.
   if (row.status === 'see file' && earlier.status === 'blank' && (markValue(earlier.mark) ?? 0) > 0) return true;
-  if (placeId(earlier) === placeId(row)) return earlier.id === row.id;
+  // Sheets up to 0.16.0 have no hash of the files.
+  if (placeId(earlier) === placeId(row)) return earlier.id === row.id || row.id.startsWith(`${earlier.id}-`);
   return normalizedCell(earlier.answer) === normalizedCell(row.answer);
 }
 

@@ -2,7 +2,7 @@
 
 import { existsSync, statSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
-import { handedIn, TAR } from '../../compare/collect/handed-in.ts';
+import { type Checksum, contentChecksum, handedIn, TAR } from '../../compare/collect/handed-in.ts';
 import { countAboveLimit, MAX_DATA_BYTES, MAX_SOURCE_BYTES, sizeAboveLimit } from '../../io/limits.ts';
 import { PROJECT } from '../../io/paths.mjs';
 import { UnreadableFile } from '../../io/user-file.ts';
@@ -24,6 +24,8 @@ export interface StudentFile {
   readonly written?: Written | null | undefined;
   /** It has the path of a handout or of another file of the teacher, but not its content. */
   readonly isEditedHandout?: boolean | undefined;
+  /** For a file whose content is not kept. It shows whether a later submission has changed the file. */
+  readonly checksum?: Checksum | undefined;
 }
 
 export interface Student {
@@ -54,10 +56,10 @@ export async function classFiles(
   const ignored = all.filter(({ parts }) => parts.includes('..')).map(({ origin }) => origin);
   const inside = all.filter(({ parts }) => !parts.includes('..'));
   const byStudent = new Map<string, StudentFile[]>();
-  const add = (name: string, parts: readonly string[], { origin, content, written, isEditedHandout }: Entry): void => {
+  const add = (name: string, parts: readonly string[], { parts: _, ...file }: Entry): void => {
     const key = name.normalize(); // macOS decomposes accents
     if (!byStudent.has(key)) byStudent.set(key, []);
-    byStudent.get(key)?.push({ path: parts.join('/'), origin, content, written, isEditedHandout });
+    byStudent.get(key)?.push({ ...file, path: parts.join('/') });
   };
   if (isSingle || (isSubmission(inside, exercises) && !isClass(inside, exercises))) {
     const name = basename(root).replace(ARCHIVE, '');
@@ -95,6 +97,14 @@ async function entriesIn(root: string, exercises: readonly FoundExercise[]): Pro
     const parts = partsOf(path);
     entries.push({ parts, origin: parts.join('/'), content, written });
   };
+  const addDocument = (path: string, checksum?: Checksum, isEditedHandout?: boolean): void => {
+    const parts = partsOf(path);
+    entries.push({ parts, origin: parts.join('/'), content: null, checksum, isEditedHandout });
+  };
+  const addHandout = (path: string, content: Buffer | UnreadableFile, isEdited: boolean): void => {
+    const checksum = contentChecksum(content);
+    addDocument(path, () => checksum, isEdited);
+  };
   const isSource = (path: string): boolean => SOURCE.test(path) && !isPartOfCrosscore(partsOf(path));
   const originalOf = (path: string): string | undefined =>
     isSource(path) ? undefined : teachersPath(partsOf(path).join('/'), exercises);
@@ -102,11 +112,9 @@ async function entriesIn(root: string, exercises: readonly FoundExercise[]): Pro
     isSource(path) || isWrittenFile(basename(path)) || HANDOUT.test(path) || originalOf(path) !== undefined;
   /** By the innermost archive: a small one can unpack to any size. */
   const unpackedBytes = new Map<string, number>();
-  for await (const { path, content } of handedIn(root, (skipped) => add(skipped, null), isWanted)) {
-    const parts = partsOf(path);
-    const origin = parts.join('/');
+  for await (const { path, content } of handedIn(root, addDocument, isWanted)) {
     if (HANDOUT.test(path)) {
-      entries.push({ parts, origin, content: null, isEditedHandout: isEditedHandout(origin, content, exercises) });
+      addHandout(path, content, isEditedHandout(partsOf(path).join('/'), content, exercises));
       continue;
     }
     if (isWrittenFile(basename(path))) {
@@ -115,7 +123,7 @@ async function entriesIn(root: string, exercises: readonly FoundExercise[]): Pro
     }
     const original = originalOf(path);
     if (original !== undefined) {
-      entries.push({ parts, origin, content: null, isEditedHandout: isEditedCopy(content, original) });
+      addHandout(path, content, isEditedCopy(content, original));
       continue;
     }
     const [zip = path] = /^.*\.(?:zip|tar|t?gz)(?=\/)/i.exec(path) ?? [];

@@ -12,6 +12,8 @@ export interface SheetRow {
   readonly status: 'answered' | 'blank' | 'other version' | 'unreadable' | 'see file';
   /** With `see file`, this has the paths of the files, one per line. */
   readonly answer: string;
+  /** With `see file`, this has the checksums of the files. */
+  readonly checksums?: string;
 }
 
 export interface SheetQuestion<Row = SheetRow> {
@@ -72,6 +74,11 @@ function sheetRow(student: Student, answers: readonly StudentAnswer[], replaced:
   if (replaced.some(isOwn)) return { ...row, status: 'other version' };
   if (unreadableFiles(student).length > 0) return { ...row, status: 'unreadable' };
   const documents = answerDocuments(student);
-  if (documents.length > 0) return { ...row, status: 'see file', answer: printableText(documents.join('\n')) };
-  return { ...row, status: 'blank' };
+  if (documents.length === 0) return { ...row, status: 'blank' };
+  return {
+    ...row,
+    status: 'see file',
+    answer: printableText(documents.map(({ origin }) => origin).join('\n')),
+    checksums: documents.map(({ checksum }) => checksum?.()).join(),
+  };
 }

@@ -23,7 +23,7 @@ const HANDED_OUT = {
 
 async function flagged(files: Record<string, string>, exercises = EXERCISES): Promise<string[]> {
   const { students } = await classFiles(temporaryFolder(files), exercises, true);
-  return answerDocuments(students[0]);
+  return answerDocuments(students[0]).map(({ origin }) => origin);
 }
 
 test.for([
