@@ -16,13 +16,16 @@ const SECRETS = [
   new RegExp(String.raw`((?:(?:password|api[_-]?key)(?::| =) |--${SECRET_NAME} ))(?!-)\S+`, 'gi'),
   // The error of a child process quotes its command line, such as that of curl.
   /(\s(?:-u |--user[ =])[^\s:]+:)\S+/g,
+  /(\b(?:mysql|mariadb)[\w-]*(?: \S+){0,20}? -p)\S+/g,
+  // Go's form of a database address has no scheme.
+  /((?<![^\s"'=])[\w.-]+:)\S{1,200}(?=@(?:tcp|unix)\()/g,
 ];
 const SECRET_VARIABLE = new RegExp(String.raw`^(?!(?:OLD)?PWD$)(?:${SECRET_NAME}|\w+_KEY|\w*SECRET\w*)$`, 'i');
 /** A shorter value, such as `true`, would match ordinary words. */
 const MIN_SECRET_LENGTH = 6;
 
 /** The start of an absolute path on any system, or of a URL without a host. The kernel's folders are nobody's secret. */
-const ROOT = String.raw`(?<![\w.~/\\*)\]}<%-])(?:\w+://(?=/))?(?:/?[A-Za-z]:(?:\\+|/)|\\\\|/(?!(?:proc|sys|dev)/))`;
+const ROOT = String.raw`(?:(?<![\w.~/\\*)\]}<%-])|(?<=\s-[A-Za-z]))(?:\w+://(?=/))?(?:/?[A-Za-z]:(?:\\+|/)|\\\\|/(?!(?:proc|sys|dev)/))`;
 const NAME = String.raw`(?:[^\s\\/'"():,]|(?<=\w)'(?=\w))+`;
 /** A folder's name may have single spaces, and end like `Program Files (x86)`. */
 const FOLDERS = new RegExp(String.raw`${ROOT}(?:${NAME}(?: ${NAME})*(?: \(\w+\))?(?:\\+|/))+`, 'g');

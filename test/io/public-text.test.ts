@@ -24,6 +24,9 @@ test.for([
   ['Bad line 3: db_password = hunter2', 'Bad line 3: db_password = ***'],
   ['X-Api-Key: abcd1234 was refused', 'X-Api-Key: *** was refused'],
   ['Command failed: curl -u ann:hunter2 a.invalid', 'Command failed: curl -u ann:*** a.invalid'],
+  ['Command failed: mysqldump -u ann -phunter2 shop', 'Command failed: mysqldump -u ann -p*** shop'],
+  ['Cannot open "ann:hunter2@tcp(db.invalid:3306)/shop"', 'Cannot open "ann:***@tcp(db.invalid:3306)/shop"'],
+  ['Command failed: cc -I/srv/ann/include a.c', 'Command failed: cc -I./include a.c'],
 ])('%s is shared as %s', ([text, shared]) => {
   expect(publicText(text)).toBe(shared);
 });
@@ -35,6 +38,7 @@ test.for([
   'It made 5 reads/writes/s, 1 / 2 of them in 3 /s.',
   "Unexpected token: the file has 'export'.",
   'Basic arithmetic failed.',
+  'Command failed: gcc -pthread a.c',
   'The store accepts token=3.',
 ])('%s stays as it is', (text) => {
   expect(publicText(text)).toBe(text);
