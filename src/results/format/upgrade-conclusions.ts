@@ -92,7 +92,9 @@ function choiceFrom(old: Old): Choice | undefined {
   const code = answer ? answer.code : advice && codeOf(advice);
   const cell = advice ? advisedCell(advice) : old.highlight?.cells[0];
   if (code === undefined || cell === undefined) return undefined;
-  return { sentence: `In your own program, use ${advice ? cellName(cell, old.cells) : 'this code'}.`, cell, code };
+  const name = cellName(cell, old.cells);
+  // An answer with code may be inconclusive, or advise against that code.
+  return { sentence: advice ? `In your own program, use ${name}.` : `This code uses ${name}.`, cell, code };
 }
 
 function codeOf(advice: OldAdvice): string | undefined {

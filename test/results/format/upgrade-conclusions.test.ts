@@ -174,9 +174,9 @@ describe('advice', () => {
 describe('the code of a page without a recommendation', () => {
   const answers = [{ ...ANSWER, code: 'lock();' }];
 
-  test('is recommended for the first highlighted case', () => {
+  test('is shown for the first highlighted case, without advice', () => {
     expect(overviewOf({ answers, highlight: { cells: ['tas', 'mcs'] } }).choice).toEqual({
-      sentence: 'In your own program, use this code.',
+      sentence: 'This code uses tas.',
       cell: 'tas',
       code: 'lock();',
     });
