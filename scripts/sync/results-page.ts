@@ -1,13 +1,13 @@
 /** The generated part of docs/results.md, from the result files of the gallery: no value is written by hand. */
 
 import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
+import { shortTimes } from '../../src/io/quantity.ts';
 import { storedTextNotice } from '../../src/results/caveats/stored-text.ts';
 import type { NativeResult } from '../../src/results/format/native-result.ts';
 import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
-import { HEADLINE_LAB } from './median-run.ts';
+import { HEADLINE_LAB, headlineSpeedup } from './median-run.ts';
 import { renderNative } from './native-section.ts';
 import { platformOf, recordLink } from './record-origin.ts';
-import { renderRingTable } from './ring-table.ts';
 import { renderSimulated } from './simulated-section.ts';
 
 /** @param titles - of the labs, by name. */
@@ -41,9 +41,15 @@ function renderRecord(one: GalleryRecord, title: string, ringRuns: readonly Gall
     `## ${title}`,
     `${record.headline}.`,
     others.join('\n'),
-    record.lab.name === HEADLINE_LAB && renderRingTable(ringRuns),
+    record.lab.name === HEADLINE_LAB && renderSpread(ringRuns),
     `${origin.filter(Boolean).join('. ')}.`,
   ]
     .filter(Boolean)
     .join('\n\n');
+}
+
+function renderSpread(ringRuns: readonly GalleryRecord[]): string {
+  const speedups = ringRuns.map(headlineSpeedup);
+  const range = `${shortTimes(Math.min(...speedups))} to ${shortTimes(Math.max(...speedups))}`;
+  return `This is the median of ${ringRuns.length} runs, in which the speedup over the textbook ring ranged from ${range}.`;
 }

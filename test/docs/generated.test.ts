@@ -9,7 +9,6 @@ import { renderLockCostsExcerpt } from '../../scripts/sync/lock-costs.ts';
 import { headlineSpeedup, medianRun, readHeadlineRuns } from '../../scripts/sync/median-run.ts';
 import { platformOf } from '../../scripts/sync/record-origin.ts';
 import { renderResults } from '../../scripts/sync/results-page.ts';
-import { renderRingTable } from '../../scripts/sync/ring-table.ts';
 import { readGallery, readNative, readSimulated } from '../../src/cli/lab/gallery.ts';
 import { discover, PROJECT } from '../../src/kernel/registry.ts';
 import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
@@ -19,7 +18,6 @@ const gallery = await readGallery();
 const simulations = await readSimulated();
 const native = readNative();
 const ringRuns = await readHeadlineRuns(gallery);
-const ringTable = renderRingTable(ringRuns);
 const results = renderResults(gallery, new Map(), native, simulations, ringRuns);
 
 const { subjects } = await discover();
@@ -69,36 +67,12 @@ test('the results have each headline once, with its other findings', () => {
   expect(results).toContain(`${headline}.\n\n${others.join('')}`);
 });
 
-test('the results have the table of the ring lab, and speak of no row that they lack', () => {
-  expect(results).toContain(ringTable);
+test('the results speak of no row that they lack', () => {
   expect(results).not.toMatch(/(?:fastest|closest|Its) row/);
 });
 
 test('every lab that the docs show ran on the same machine', () => {
   expect(new Set(gallery.map(({ record }) => platformOf(record.machine))).size).toBe(1);
-});
-
-test('the results compare ring() with the fastest form of each peer, and have a row that it loses', () => {
-  const rows = ringTable
-    .split('\n')
-    .filter((line) => line.includes('()`, '))
-    .map((line) => line.split(' | '));
-  expect(rows.map(([, , peer]) => peer.replace(/ [\d,]+$/, ''))).toEqual([
-    '`postMessage`, one at a time',
-    'ringbuf.js, one at a time',
-    '`postMessage`, batches of',
-    'ringbuf.js, batches of',
-    '`postMessage`, batches of',
-  ]);
-  const numbers = rows.map((row) => [1, 3, 4].map((at) => Number.parseFloat(row[at].replaceAll(',', ''))));
-  // The rates have three digits, and their quotient has two.
-  for (const [ours, theirs, speedup] of numbers) expect(Math.abs(speedup / (ours / theirs) - 1)).toBeLessThan(0.05);
-  for (const row of rows) {
-    const speedup = Number.parseFloat(row[4]);
-    const [low, high] = row[5].match(/[\d.]+/g)!.map(Number);
-    expect(low <= speedup && speedup <= high, row[5]).toBe(true);
-  }
-  expect(numbers[4][2]).toBeLessThan(1);
 });
 
 test.each(['README.md', 'docs/results.md'])('%s shows the median run of the ring lab', (path) => {
