@@ -57,6 +57,15 @@ test('a win, a tie and a noisy lead each keep their own point', () => {
   expect(winners(points)).toEqual(['1 A 2.0x B', '2 A B', '3 A 1.5x B 95 0.75x 3.0x']);
 });
 
+test('the interval of a win is labelled if a tie ends its sentence', () => {
+  const points = [200, 104].map((ns, at) => ({
+    at: [['dataLines', at] as const],
+    ranking: ranking({ A: 100, B: ns }, at),
+    baseline: undefined,
+  }));
+  expect(whoWinsWhere(found, points)).toMatchObject([{ figure: { label: expect.stringContaining('2.0x') } }]);
+});
+
 test('a row ties with the winner only if it does so at each of its points', () => {
   const points = [104, 104, 106].map((ns) => ({ A: 100, B: ns, C: 200 }));
   expect(winners(points.slice(0, 2), 'C')).toEqual(['1 2 A B 2.0x C']);

@@ -58,7 +58,12 @@ export function whoWinsWhere(found: Findings, points: readonly Point[]): SweepSt
     return [statement(`${clause(first)}${points.length > 1 ? ' at every point' : ''}`, first)];
   if (tied.length === 0) return [statement(clause(first), first), ...measured];
   const rest = undecided.length === 0 && rangesOf(tied, points).length > 1 ? 'elsewhere' : `with ${where(tied)}`;
-  return [statement(`${clause(first)}; ${rest}, ${tieText(found, tied)}`, first), ...measured];
+  return [withLabel(statement(`${clause(first)}; ${rest}, ${tieText(found, tied)}`, first)), ...measured];
+}
+
+/** Without a label, the confidence interval would seem to belong to the tie at the end of the sentence. */
+function withLabel({ text, figure }: SweepStatement): SweepStatement {
+  return { text, figure: { ...figure, label: figure.label ?? `the ratio of ${statedValue(figure)}` } };
 }
 
 /** Only one confidence interval follows a sentence, so a label says which of several ratios it belongs to. */
