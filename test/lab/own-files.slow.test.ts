@@ -75,6 +75,7 @@ test('a descriptor without its optional fields keeps its sections', async () => 
     'full.ts': copy('full'),
     'brief.ts': copy('brief').replace(/^ {2}(family|progress): .*/gm, ''),
   });
+  await expect(plannedFor(['locks', '--also', files.join(), '--subjects', 'full'])).rejects.toThrow(/full.*'ring'/);
   const { plan } = await plannedFor(['ringbuf', '--also', files.join(), '--subjects', 'full,brief']);
   const sectionsOf = (name: string) =>
     plan.sections
