@@ -43,21 +43,21 @@ export function printStressed(
   const played = tallies.filter(({ rounds }) => rounds > 0);
   if (played.length > 0) {
     const rows = withoutEmptyColumns([
-      ['subject', 'rounds', 'operations', 'recorded', 'kills', 'backends', 'failure rate'],
+      ['subject', 'rounds', 'operations', 'recorded', 'kills', 'failure rate', 'backends'],
       ...played.map((tally) => [
         tally.subject,
         count(tally.rounds),
         short(tally.operations),
         tally.recorded > 0 ? short(tally.recorded) : NONE,
         tally.deaths > 0 ? count(tally.deaths) : NONE,
-        MIXTURES.filter((mixture) => tally.mixtures.has(mixture))
-          .map((mixture) => `${mixture} ${tally.mixtures.get(mixture)}`)
-          .join(', '),
         tally.violations > 0
           ? 'VIOLATION'
           : tally.operations === 0
             ? NONE
             : `≤ ${percent(atMost(tally.rounds))}${tally.lost > 0 ? `; lost ${short(tally.lost)}, as declared` : ''}`,
+        MIXTURES.filter((mixture) => tally.mixtures.has(mixture))
+          .map((mixture) => `${mixture} ${tally.mixtures.get(mixture)}`)
+          .join(', '),
       ]),
     ]);
     printTable(output, rows);

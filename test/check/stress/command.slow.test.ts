@@ -123,8 +123,8 @@ describe('the report', () => {
 
   test('has a row for each subject, and says what silence means', () => {
     const text = printed(100);
-    expect(text).toMatch(/^futex +12 +3\.00 M +js 3, wasm 8, mixed 1 +≤ 22 %$/m);
-    expect(text).toMatch(/^plain .* ≤ 78 %; lost 70, as declared$/m);
+    expect(text).toMatch(/^futex +12 +3\.00 M +≤ 22 % +js 3, wasm 8, mixed 1$/m);
+    expect(text).toMatch(/^plain .* ≤ 78 %; lost 70, as declared /m);
     expect(text).toMatch(/^SB +12 +0,1\u00a07 · 1,0\u00a05$/m);
     expect(text).toContain('Not reached in this time: mcs.');
     expect(text).toContain(
@@ -139,7 +139,7 @@ describe('the report', () => {
 
   test('has and explains a column if any subject has a value in it', () => {
     const text = printed(100, [{ ...tally('futex', 12, 900), recorded: 40 }, tally('plain', 2, 500)]);
-    expect(text).toMatch(/^futex +12 +900 +40 +js.*\nplain +2 +500 +– +js/m);
+    expect(text).toMatch(/^futex +12 +900 +40 +≤.*\nplain +2 +500 +– +≤/m);
     expect(text).toContain('Recorded: operations whose history was checked for linearizability.');
     expect(text).not.toMatch(/kills/i);
   });
