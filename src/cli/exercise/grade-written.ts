@@ -4,7 +4,7 @@ import { answerDocuments } from '../../course/grade/answer-documents.ts';
 import type { Student } from '../../course/grade/class-files.ts';
 import { type WrittenSheet, writeMarkingSheet, writeWrittenAnswers } from '../../course/grade/grade-files.ts';
 import { exerciseHandout, type Handout, labHandout } from '../../course/grade/handout-questions.ts';
-import { hasInvalidMark, markTotals } from '../../course/grade/marking-totals.ts';
+import { hasInvalidMark, markTotals, needsMark } from '../../course/grade/marking-totals.ts';
 import { typedName, unreadableFiles, writtenAnswers } from '../../course/grade/student-answers.ts';
 import { labsWithQuestions } from '../../course/predict/find.ts';
 import { counted, listed } from '../../io/counted.ts';
@@ -43,7 +43,8 @@ export function gatherWritten(
 ): void {
   // In a template repository, students run this command too.
   const shown = showsSolutions() ? handouts : handouts.map(withoutModelAnswers);
-  printSheet(output, folder, writeMarkingSheet(folder, students, shown));
+  const sheet = writeMarkingSheet(folder, students, shown);
+  printSheet(output, folder, sheet);
   for (const [name, namesakes] of Map.groupBy(students, typedName)) {
     if (name === '' || namesakes.length < 2) continue;
     const submissions = listed(namesakes.map((student) => printable(student.name)));
@@ -58,7 +59,7 @@ export function gatherWritten(
   const others = answeredRoutes(students, handouts).map((route) => printable(route).replace(/^lab\//, 'lab:'));
   if (others.length > 0)
     paragraph(output, `There are also answers for ${listed(others)}. Name those that you want to mark.`);
-  printDocuments(output, students);
+  printDocuments(output, students, sheet);
   const damaged = students.flatMap(unreadableFiles).map(printable);
   if (damaged.length > 0)
     paragraph(
@@ -68,8 +69,13 @@ export function gatherWritten(
     );
 }
 
-function printDocuments(output: TextOutput, students: readonly Student[]): void {
-  const documents = students.flatMap(answerDocuments);
+/** Leaves out the files whose rows all have a mark. */
+function printDocuments(output: TextOutput, students: readonly Student[], { rows }: WrittenSheet): void {
+  const fileRows = rows.filter(({ status }) => status === 'see file');
+  const byStudent = Map.groupBy(fileRows, ({ student }) => student);
+  const documents = students
+    .filter(({ name }) => byStudent.get(name)?.some(needsMark) ?? true)
+    .flatMap(answerDocuments);
   if (documents.length === 0) return;
   paragraph(
     output,

@@ -26,7 +26,7 @@ export function hasInvalidMark({ mark }: MarkedRow): boolean {
   return mark !== '' && markValue(mark) === null;
 }
 
-function needsMark(row: MarkedRow): boolean {
+export function needsMark(row: MarkedRow): boolean {
   if (row.mark !== '') return hasInvalidMark(row);
   return ['answered', 'unreadable', 'see file'].includes(row.status) || row.review !== '';
 }

@@ -178,6 +178,20 @@ test('files that were handed out or generated are not taken for answers', async 
   expect(rows.slice(0, 3).map(({ answer }) => answer)).toEqual(['', 'b/crosscore/labs/locks/answers.md', '']);
 });
 
+test('grade lists an answer file only while its rows need marks', async () => {
+  const { students } = await classFiles(folderWith({ 'a/workspace/answers.md': 'No.' }), [], false);
+  const { rows } = carryMarks(markingSheet(students, [ownHandout()]), []);
+  const printed = (mark: string) => {
+    const lines: string[] = [];
+    const out = folderWith({ 'marking.csv': markingCsv(rows.map((row) => ({ ...row, mark }))) });
+    const output = { columns: 200, colour: false, line: (text = '') => lines.push(text) };
+    gatherWritten(output, out, students, [ownHandout()]);
+    return lines.join(' ');
+  };
+  expect(printed('')).toContain('answers.md');
+  expect(printed('2')).not.toContain('answers.md');
+});
+
 test('a file reopens a blank row that got no points, and marks close the total', async () => {
   const blank = await sheetFor({ 'a/workspace/page.json': '{}' });
   const { students } = await classFiles(folderWith({ 'a/workspace/answers.md': 'No.' }), [], false);
