@@ -58,7 +58,7 @@ export const BASIC_COSTS: Readonly<Record<BasicCostId, BasicCost>> = {
   handoff: {
     name: 'cache-line handoff',
     activity: 'cache-line handoffs',
-    method: 'half a round trip between two cores',
+    method: 'one way between two cores, by compare-and-swap',
     lab: 'latency',
     section: 'methods',
     subject: 'cas-one-line',
@@ -69,7 +69,7 @@ export const BASIC_COSTS: Readonly<Record<BasicCostId, BasicCost>> = {
   'far-handoff': {
     name: 'farthest handoff',
     activity: 'handoffs between the farthest cores',
-    method: 'half a round trip between the farthest cores',
+    method: 'one way between the farthest cores',
     lab: 'latency',
     section: 'distance',
     subject: 'cas-one-line',
