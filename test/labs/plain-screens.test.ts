@@ -126,5 +126,8 @@ test('a sweep of a parameter names its threads, and the column with the bars', a
   const planned = await plannedFor(['barriers', '--param', 'workNs=0,500', '--threads', '2']);
   const [table] = concludedFrom(planned, (name) => 1000 * name.length).overview!.tables;
   expect(table.onScreen?.title).toContain('2 threads');
-  expect(table.onScreen?.notes.join()).toMatch(/The bars show the values with .*500 ns/);
+  const notesAt = (columns: number) => screenTables([table], columns)[0].notes.join();
+  expect(notesAt(120)).toMatch(/The bars show the values with .*500 ns/);
+  expect(screenTables([{ ...table, bars: 'log' }], 30)[0].notes.join()).not.toContain('bars');
+  expect(notesAt(30)).not.toContain('bars');
 });

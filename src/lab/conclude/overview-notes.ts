@@ -18,6 +18,8 @@ export interface TableNotes {
   readonly inReport: string[];
   /** What the marks beside the values mean, for the screen. */
   readonly marks: string[];
+  /** The screen shows it only where it draws the bars. */
+  readonly bars: string | undefined;
   /** The most important comes first, because the screen has room for only two lines. */
   readonly onScreen: string[];
 }
@@ -57,7 +59,8 @@ export function tableNotes(found: Findings, grid: Grid, entries: readonly Entry[
       ...settings,
     ]),
     marks: distinct([hasNoisyValue && NOISY_NOTE, ...marks]),
-    onScreen: distinct([...limits, ...meanings, sumsTimes && SUMMED_NOTE, barsNote(grid, barColumn)]),
+    onScreen: distinct([...limits, ...meanings, sumsTimes && SUMMED_NOTE]),
+    bars: barsNote(grid, barColumn),
   };
 }
 

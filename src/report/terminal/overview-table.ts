@@ -76,9 +76,13 @@ export function overviewCaption(overview: ShownTable, columns: number): string {
   return `${captionWithNotes(overview)} ${barsNote(overview, columns)}`.trim();
 }
 
+export function hasBars(overview: ShownTable, columns: number): boolean {
+  return barsOf(overview, columns).length > 0;
+}
+
 /** Says which bars are faster. Returns an empty string if the table has no bars at this width. */
 export function barsNote(overview: ShownTable, columns: number): string {
-  return barsOf(overview, columns).length > 0 ? barScaleSentence(barScale(overview)) : '';
+  return hasBars(overview, columns) ? barScaleSentence(barScale(overview)) : '';
 }
 
 function roomBesideValues(

@@ -3,6 +3,7 @@
 import { wrapWidth } from '../../io/text-width.ts';
 import { barScale, captionWithNotes, withColumns, withScreenWords } from '../../results/values/overview-table.ts';
 import { hasMissingValues, MISSING_NOTE, type ShownTable } from '../../results/values/shown-table.ts';
+import { hasBars } from './overview-table.ts';
 
 /** Notes are chosen for this width, so that every terminal shows the same facts. */
 const NOTE_COLUMNS = 80;
@@ -15,18 +16,26 @@ export interface ScreenTable {
   readonly notes: readonly string[];
 }
 
-/** A note stands only below the first table that needs it. What does not fit is left to the report and to `--verbose`. */
-export function screenTables(tables: readonly ShownTable[]): ScreenTable[] {
+/**
+ * A note stands only below the first table that needs it. What does not fit is left to the report and to `--verbose`.
+ *
+ * @param columns - the terminal's width, which decides whether a table has bars.
+ */
+export function screenTables(tables: readonly ShownTable[], columns = Number.POSITIVE_INFINITY): ScreenTable[] {
   const stated = new Set<string>();
   return tables.map(withoutSimulatedColumns).map((whole) => {
     const table = { ...whole, rows: whole.rows.filter(({ isInReportOnly }) => !isInReportOnly) };
     // Files before `lab-result` 1.14 have only the report's texts.
     if (table.onScreen === undefined) return { table, notes: [captionWithNotes(table)] };
     const isNew = (note: string): boolean => !stated.has(note);
-    const key = [...(table.onScreen.marks ?? []), ...layoutNotes(table)];
-    const notes = [...key.filter(isNew), ...fittingNotes(table.onScreen.notes.filter(isNew))];
+    const worded = withScreenWords(table);
+    const showsBars = hasBars(worded, columns);
+    const { marks = [], notes: ownNotes, barsNote } = table.onScreen;
+    const key = [...marks, ...layoutNotes(table, showsBars)];
+    const further = showsBars && barsNote ? [...ownNotes, barsNote] : ownNotes;
+    const notes = [...key.filter(isNew), ...fittingNotes(further.filter(isNew))];
     for (const note of notes) stated.add(note);
-    return { table: withScreenWords(table), notes };
+    return { table: worded, notes };
   });
 }
 
@@ -41,8 +50,8 @@ function withoutSimulatedColumns(table: ShownTable): ShownTable {
   return measured.length === 0 || measured.length === table.columns.length ? table : withColumns(table, measured);
 }
 
-function layoutNotes(table: ShownTable): string[] {
-  const isLogarithmic = table.bars !== 'none' && barScale(table).isLogarithmic;
+function layoutNotes(table: ShownTable, showsBars: boolean): string[] {
+  const isLogarithmic = showsBars && barScale(table).isLogarithmic;
   return [...(isLogarithmic ? [LOG_SCALE_NOTE] : []), ...(hasMissingValues(table) ? [MISSING_NOTE] : [])];
 }
 

@@ -72,6 +72,8 @@ const table = z.looseObject({
       /** What the marks beside its values mean. The terminal prints all of them. */
       marks: z.array(z.string()).optional(),
       notes: z.array(z.string()),
+      /** Which values the bars show. The terminal prints it only if it has room for the bars. */
+      barsNote: z.string().optional(),
     })
     .optional(),
   bars: z.enum(['linear', 'log', 'none']),
