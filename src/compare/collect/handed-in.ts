@@ -171,7 +171,7 @@ async function* inZip(
     const sizes = files.map(({ entry, isWanted }) => (isWanted ? entry.uncompressedSize : 0));
     budget.spend(0, sum(sizes.filter((size) => size <= MAX_DATA_BYTES)));
     for (const { inside, entry, isWanted } of files) {
-      const checksum = entry.crc32; // an entry would keep its whole archive in memory
+      const checksum = entry.crc32; // the caller keeps the function, which should not retain the entry
       if (isWanted) yield* unpacked(inside, await entryContent(zip, entry), budget, selection);
       else selection.onSkipped(inside, () => checksum);
     }
