@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findLabs } from '../../src/lab/find.ts';
 import { stagesOf } from '../../src/lab/plan/stages.ts';
-import { curveFor, curveOver, scalingCounts } from '../../src/lab/plan/thread-counts.ts';
+import { curveFor, curveOver, doublingOver, scalingCounts } from '../../src/lab/plan/thread-counts.ts';
 import { coresOrder } from '../../src/machine/placement/placement-order.ts';
 import { HYBRID, macOf } from '../machine/mac.ts';
 import { type SyntheticMachine, syntheticTopology } from '../machine/synthetic-machine.ts';
@@ -19,6 +19,19 @@ test.for([
   expect(curveOver(orderOf(machine), 'default')).toEqual(points);
 });
 
+test.for([
+  [{ coresPerL3: 2 }, [1, 2], [1, 2]],
+  [{ coresPerL3: 4 }, [1, 2, 4], [1, 2, 4]],
+  [{ coresPerL3: 8, threadsPerCore: 2 }, [1, 2, 4, 8, 16], [1, 2, 4, 8, 16]],
+  [{ coresPerL3: 14, kinds: { P: '0-5', E: '6-13' } }, [1, 2, 4, 6, 8, 14], [1, 2, 4, 6, 14]],
+  [{ l3PerNode: 2, coresPerL3: 6, threadsPerCore: 2 }, [1, 2, 4, 6, 12, 24], [1, 2, 6, 12, 24]],
+  [{ packages: 2, coresPerL3: 22, threadsPerCore: 2 }, [1, 2, 4, 8, 22, 44, 88], [1, 2, 22, 44, 88]],
+  [{ ...EPYC, nodesPerPackage: 2, l3PerNode: 4 }, [1, 2, 8, 32, 64, 128, 256], [1, 2, 64, 128, 256]],
+] as const)('the counts of a main lab double and have the boundaries of %o', ([machine, usual, quick]) => {
+  expect(doublingOver(orderOf(machine), 'default')).toEqual(usual);
+  expect(doublingOver(orderOf(machine), 'quick')).toEqual(quick);
+});
+
 test('a quick curve has only its ends, and a thorough one never more than doubles', () => {
   expect(curveOver(orderOf(EPYC), 'quick')).toEqual([1, 2, 256]);
   expect(curveOver(orderOf(EPYC), 'thorough')).toEqual([1, 2, 4, 8, 16, 32, 64, 128, 256]);
@@ -34,7 +47,7 @@ test('without a topology the curve still has inner points', () => {
 });
 
 test('all CPUs are oversubscribed where that takes few threads, or where threads are not pinned', () => {
-  const range = { maxWorkers: 1024, maxThreads: 1024, canCrowd: true };
+  const range = { doubling: [], maxWorkers: 1024, maxThreads: 1024, canCrowd: true };
   const counts = scalingCounts(2);
   expect(counts(16, { ...range, curve: [1, 2, 16] })).toEqual([2, 16, 64]);
   expect(counts(64, { ...range, curve: [1, 2, 64] })).toEqual([2, 64]);

@@ -1,9 +1,11 @@
 /** The values of a table: what each one is, how it is printed, and how a result file stores it. */
 
+import { twoDigits } from '../../io/quantity.ts';
 import { hasWideInterval, NOISY_MARK } from '../../results/caveats/noisy-value.ts';
-import type { Figure, TableColumn, TableValue } from '../../results/format/schema.ts';
+import type { Cell, Figure, TableColumn, TableValue } from '../../results/format/schema.ts';
 import { statedValue } from '../../results/text/figure-text.ts';
 import { betterOf, commonQuantity, speedOfFigure } from '../../results/values/table-values.ts';
+import { curveBoundaryOf } from '../../results/values/thread-landmarks.ts';
 import { medianTrialNs } from '../../results/values/value.ts';
 import { median } from '../../stats/median.ts';
 import type { Findings } from './findings.ts';
@@ -44,6 +46,17 @@ export function entryText(entry: Entry | undefined, usualText: (figure: Figure) 
   const text = part.text?.(row, figure) ?? part.quantity?.format?.(figure.estimate) ?? usualText(figure);
   if (figure.isLowerBound) return `${LOWER_BOUND_MARK} ${text}`;
   return isNoisy(entry) ? NOISY_MARK + text : text;
+}
+
+/** The title of a curve has the unit of its rates, which leaves room for seven thread counts. */
+export function curveText(figure: Figure): string {
+  return figure.unit === RATE.unit ? twoDigits(figure.estimate) : statedValue(figure);
+}
+
+/** @param cell - any case of the column. */
+export function storedPoint({ record }: Findings, cell: Cell): Pick<TableColumn, 'threads' | 'boundary'> {
+  const boundary = curveBoundaryOf(cell, record);
+  return { threads: cell.threads, ...(boundary && { boundary }) };
 }
 
 export function storedValue(found: Findings, entry: Entry | undefined): TableValue | null {

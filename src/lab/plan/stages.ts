@@ -7,7 +7,7 @@ import type { Cpu, Topology } from '../../machine/types.ts';
 import type { LabSpec, SweepContext } from '../spec.ts';
 import type { Choice } from './choice.ts';
 import { BUDGET_S } from './settings.ts';
-import { ascending, curveOver, fastestCores, MAX_QUICK_THREADS, MAX_THREADS } from './thread-counts.ts';
+import { ascending, curveOver, doublingOver, fastestCores, MAX_QUICK_THREADS, MAX_THREADS } from './thread-counts.ts';
 
 export interface Stage {
   readonly context: SweepContext;
@@ -41,8 +41,10 @@ function stageOf(lab: LabSpec, machine: Topology, choice: Choice): Stage {
   const end = Math.min(cpus, Math.max(2, Math.floor(Math.min(...limits))));
   const halves = lab.maxThreads !== undefined && !choice.threads && pin === 'cores' ? onTwoSockets(all, end) : null;
   const fastest = fastestCores(topology).filter((count) => count < end);
-  const curve = ascending([...curveOver(halves ?? all.slice(0, end), effort), ...fastest]);
-  const threads = choice.threads ?? lab.threads(cpus, { curve, maxWorkers, maxThreads, canCrowd: canCrowd(pin) });
+  const order = halves ?? all.slice(0, end);
+  const curve = ascending([...curveOver(order, effort), ...fastest]);
+  const range = { curve, doubling: doublingOver(order, effort), maxWorkers, maxThreads, canCrowd: canCrowd(pin) };
+  const threads = choice.threads ?? lab.threads(cpus, range);
   const isBrief = effort !== 'thorough' && choice.threads === null && choice.subjects === null;
   const isUnpinned = pin === 'none' || choice.cannotPin === true;
   const only = (cpu: Cpu): Cpu => ({ ...cpu, allowed: halves?.includes(cpu) ?? false });

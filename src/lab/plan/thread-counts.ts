@@ -12,6 +12,11 @@ export const MAX_QUICK_THREADS = 32;
 const MAX_OVERSUBSCRIBED = 64;
 /** From one point of a curve to the next. */
 const MAX_STEP: Readonly<Record<Exclude<Effort, 'quick'>, number>> = { default: 4, thorough: 2 };
+/** A table has room for so many thread counts in 80 columns. */
+export const MAX_SHOWN_COUNTS = 7;
+const MAX_DOUBLING_COUNTS: Readonly<Record<Effort, number>> = { quick: 5, default: MAX_SHOWN_COUNTS, thorough: Infinity };
+/** With fewer CPUs, a curve has too few points to open a lab. */
+export const MIN_CPUS_FOR_CURVE = 4;
 
 /**
  * 1, 2, the counts that fill all cores, a socket, a kind of core, an L3 cache and a NUMA node, and all of `order`. More points
@@ -22,14 +27,7 @@ const MAX_STEP: Readonly<Record<Exclude<Effort, 'quick'>, number>> = { default: 
 export function curveOver(order: readonly (Cpu | null)[], effort: Effort): number[] {
   const end = order.length;
   if (effort === 'quick') return ascending([1, 2, Math.max(1, end)]);
-  const until = (isPast: (cpu: Cpu, at: number) => boolean) => {
-    const at = order.findIndex((cpu, at) => cpu !== null && isPast(cpu, at));
-    return at < 0 ? end : at;
-  };
-  const cores = until(({ core }, at) => order.findIndex((other) => other?.core === core) < at);
-  const groups = (['package', 'kind', 'l3', 'numa'] as const).map((level) =>
-    until((cpu) => cpu[level] !== order[0]?.[level]),
-  );
+  const [cores, ...groups] = boundariesOf(order);
   let points = ascending([1, 2, ...groups, cores, end].filter((count) => count > 0));
   for (;;) {
     const own = points.filter((count) => count <= cores);
@@ -37,6 +35,37 @@ export function curveOver(order: readonly (Cpu | null)[], effort: Effort): numbe
     if (point === null) return points;
     points = ascending([...points, point]);
   }
+}
+
+/**
+ * Returns 1, 2, all of `order` and the machine's boundaries. While the preset has room for more counts, a power of two
+ * divides the widest step that more than doubles the threads.
+ *
+ * @param order - as for `curveOver`.
+ */
+export function doublingOver(order: readonly (Cpu | null)[], effort: Effort): number[] {
+  const max = MAX_DOUBLING_COUNTS[effort];
+  const byImportance = new Set([1, 2, order.length, ...boundariesOf(order)].filter((count) => count > 0));
+  let points = ascending([...byImportance].slice(0, max));
+  while (points.length < max) {
+    const point = inWidestGap(points, 2);
+    if (point === null) break;
+    points = ascending([...points, point]);
+  }
+  return points;
+}
+
+/** Returns the counts that fill all cores, a socket, a kind of core, an L3 cache and a NUMA node, in this order. */
+function boundariesOf(order: readonly (Cpu | null)[]): number[] {
+  const until = (isPast: (cpu: Cpu, at: number) => boolean): number => {
+    const at = order.findIndex((cpu, at) => cpu !== null && isPast(cpu, at));
+    return at < 0 ? order.length : at;
+  };
+  const cores = until(({ core }, at) => order.findIndex((other) => other?.core === core) < at);
+  const groups = (['package', 'kind', 'l3', 'numa'] as const).map((level) =>
+    until((cpu) => cpu[level] !== order[0]?.[level]),
+  );
+  return [cores, ...groups];
 }
 
 /**
@@ -65,8 +94,9 @@ function inWidestGap(points: readonly number[], step: number): number | null {
 
 /** For a caller of `LabSpec.threads` that knows only the number of CPUs. */
 function plainRange(cpus: number): ThreadRange {
-  const curve = curveOver(Array<null>(Math.min(cpus, MAX_THREADS)).fill(null), 'default');
-  return { curve, maxWorkers: MAX_THREADS, maxThreads: MAX_THREADS, canCrowd: false };
+  const order = Array<null>(Math.min(cpus, MAX_THREADS)).fill(null);
+  const [curve, doubling] = [curveOver(order, 'default'), doublingOver(order, 'default')];
+  return { curve, doubling, maxWorkers: MAX_THREADS, maxThreads: MAX_THREADS, canCrowd: false };
 }
 
 /** The most threads of a run that have a CPU each; at least 2. */
@@ -87,6 +117,11 @@ export function scalingCounts(min: 1 | 2, perCpu: readonly number[] = [4]): LabS
     if (curveEnd(cpus, range) >= cpus && Math.max(...over) <= max) return ascending([...curve, ...over]);
     return range.canCrowd ? curve : [...curve, ...overAllCpus(cpus, range)];
   };
+}
+
+/** The `threads` of a lab that opens with a curve: `scalingCounts` with the counts of `doublingOver`. */
+export function doublingCounts(min: 1 | 2, perCpu?: readonly number[]): LabSpec['threads'] {
+  return (cpus, range = plainRange(cpus)) => scalingCounts(min, perCpu)(cpus, { ...range, curve: range.doubling });
 }
 
 /** A count that oversubscribes all CPUs, as unpinned threads must: 2 to 4 per CPU. None if the memory does not hold them. */

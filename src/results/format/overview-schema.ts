@@ -33,6 +33,10 @@ const column = z.looseObject({
   screenHead: z.string().optional(),
   /** For waits: the typical length of a trial, which limits them. */
   trialNs: z.number().positive().optional(),
+  /** In a table with a `curve`, the thread count of this point. Other columns are not on the curve. */
+  threads: z.number().int().positive().optional(),
+  /** The part of the machine that these threads fill: `one socket`. */
+  boundary: z.string().optional(),
 });
 
 const row = z.looseObject({
@@ -85,6 +89,14 @@ const table = z.looseObject({
   countColumn: index.optional(),
   /** The file's `traffic` has counts for its rows. They are shown only for rings. */
   countsTransfers: z.literal(true).optional(),
+  /** Its rows are curves over the thread count on one workload. A row's `group` is its family. */
+  curve: z
+    .looseObject({
+      quantity: z.enum(['throughput', 'time', 'speedup']),
+      /** Names the values on an axis: `million acquisitions per second`. Times have no unit there, because they are scaled. */
+      label: z.string(),
+    })
+    .optional(),
   /** Its rows are strategies and its columns workloads, so the report shades it. */
   shaded: z.literal(true).optional(),
   /** The terminal shows it only with `--verbose`. */

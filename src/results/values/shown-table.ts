@@ -123,7 +123,7 @@ export function withIntervals(table: ShownTable, indices: readonly number[] = [.
   const rows = table.rows.map((row) => {
     const values = row.values.map((text, at) => {
       const figure = row.figures[at];
-      const interval = figure && indices.includes(at) ? formatInterval(figure, notationOf(figure)) : '';
+      const interval = figure && indices.includes(at) ? formatInterval(figure, notationOf(figure, table)) : '';
       return interval === '' ? text : `${text} (${interval})`;
     });
     return { ...row, values };
@@ -140,7 +140,8 @@ export function preciseText(figure: Pick<TableValue, 'estimate' | 'unit'>): stri
 }
 
 /** The ends are in the unit of the value before them. */
-function notationOf({ estimate, unit }: TableValue): Notation {
+function notationOf({ estimate, unit }: TableValue, { curve }: ShownTable): Notation {
+  if (curve && unit === 'M/s') return { format: significant };
   if (unit === 'x') return { format: twoDigits };
   return { format: (end) => significant(end / divisorOf(estimate, unit)) };
 }

@@ -10,14 +10,21 @@ export function landmarkOf({ threads, placement }: Cell, record: LabResult): str
   const { pinned, cpus } = placement;
   const fills = (places: readonly Place[]): boolean =>
     coresIn(places) === threads && (!pinned || coresIn(places.filter(({ cpu }) => cpus.includes(cpu))) === threads);
-  const fillsOne = (level: 'package' | 'numa'): boolean =>
+  const fillsOne = (level: 'package' | 'numa' | 'l3'): boolean =>
     pinned && [...Map.groupBy(all, (place) => place[level]).values()].some(fills);
 
   if (all.length <= threads) return undefined;
   if (fills(all)) return pinned ? 'all cores' : 'as many as cores';
   if (fills(placesByKind(record).at(-1) ?? [])) return pinned ? 'the fast cores' : 'as many as fast cores';
   if (fillsOne('package')) return 'one socket';
-  return fillsOne('numa') ? 'one NUMA node' : undefined;
+  if (fillsOne('numa')) return 'one NUMA node';
+  return fillsOne('l3') ? 'one L3 cache' : undefined;
+}
+
+/** Like `landmarkOf`, but it also names the end of a whole curve. */
+export function curveBoundaryOf(cell: Cell, record: LabResult): string | undefined {
+  if (cell.threads !== usablePlaces(record).length) return landmarkOf(cell, record);
+  return cell.placement.pinned ? 'all CPUs' : 'as many as CPUs';
 }
 
 /** Whether the threads ran on one kind of core. A scheduler is expected to fill the fast cores first. */
