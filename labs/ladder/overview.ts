@@ -15,7 +15,7 @@ const ATOMIC_SECTIONS = ['atomics', 'hop'];
 const LATENCY: TableSpec = {
   id: 'latency',
   name: 'Latency',
-  sections: SECTIONS,
+  section: SECTIONS,
   bars: 'log',
   rows: (found) => byLatency(found, SECTIONS),
 };
@@ -23,7 +23,7 @@ const LATENCY: TableSpec = {
 const CACHE_LINES: TableSpec = {
   id: 'cores',
   name: 'Within and between cores',
-  sections: ATOMIC_SECTIONS,
+  section: ATOMIC_SECTIONS,
   rows: (found) => byLatency(found, ATOMIC_SECTIONS),
   columns: BACKEND_COLUMNS.toReversed(),
   note: (found) =>

@@ -52,7 +52,7 @@ export const fairness: SectionSpec = sectionFor('lock', {
 
 /** Returns the share of each lock's least served thread, the smallest first. */
 function sharesOf(found: Findings): Figure[] {
-  const rows = pickAll(found, { sections: ['fairness', 'fairness-custom'] });
+  const rows = pickAll(found, { section: ['fairness', 'fairness-custom'] });
   const shares = rows.flatMap((row) => found.figure(row, undefined, { label: row.cell.subject }, LEAST_SERVED));
   return shares.sort((a, b) => a.estimate - b.estimate);
 }

@@ -71,7 +71,7 @@ const RATIO: Part = { ...FAR, name: 'ratio', than: NEAR, quantity: COST, isMain:
 export const DISTANCE: TableSpec = {
   id: 'distances',
   name: 'Near and far',
-  sections: ['latency', ...new Set(WAYS.map(({ section }) => section))],
+  section: ['latency', ...new Set(WAYS.map(({ section }) => section))],
   prefersWasm: true,
   rows,
   // A run fills only the far column of its own boundary.
@@ -83,7 +83,7 @@ export const DISTANCE: TableSpec = {
       .map((sentence) => `${sentence}.`)
       .join(' ') || undefined,
   reportNote(found) {
-    const group = pick(found, { sections: [BARRIER.section, FIFO_LOCK.section] });
+    const group = pick(found, { section: [BARRIER.section, FIFO_LOCK.section] });
     return group && group.cell.threads > 2 ? `Barriers and locks have ${group.cell.threads} threads.` : undefined;
   },
 };

@@ -37,7 +37,7 @@ const STREAMS: TableSpec = {
 };
 const LOCKS: TableSpec = {
   name: 'Locks',
-  sections: ['handover', 'contended'],
+  section: ['handover', 'contended'],
   bars: 'none',
   rows: lockRows,
   columns: [

@@ -26,7 +26,7 @@ const PINNING: TableSpec = {
   id: 'operations',
   name: 'Time per operation',
   valuesAre: '',
-  sections: ['round-trip', 'ring', 'lock', 'own-work', 'independent'],
+  section: ['round-trip', 'ring', 'lock', 'own-work', 'independent'],
   notModelled: 'thread migration',
   bars: 'none',
   rows: (found) => [ROUND_TRIP, RING, TICKET, FUTEX, ADDITION, PICTURE].map((row) => withThreads(found, row)),

@@ -175,7 +175,7 @@ function socketSentence([ratio]: readonly Figure[], found: Findings): string {
 
 export const PRODUCER_TABLE: TableSpec = {
   name: 'Into one consumer',
-  sections: ['producers', 'many-to-one'],
+  section: ['producers', 'many-to-one'],
   quantity: RATE,
   byThreads: true,
   countedBy: 'producers',

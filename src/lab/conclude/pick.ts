@@ -10,23 +10,28 @@ import { type Direction, directionOf, MAX_TIE_RATIO } from '../../results/values
 import type { SummaryRow } from '../../results/values/summary.ts';
 import type { Findings, Rows } from './findings.ts';
 
-export interface Filter extends Omit<Rows, 'take'> {
+export interface Filter extends Omit<Rows, 'take' | 'section'> {
   /** Of several, the first that the run has: a simulation has the algorithm in place of the library's object. */
   readonly subject?: string | readonly string[];
-  /** In place of `section`, for a curve whose points are in several. */
-  readonly sections?: readonly string[];
+  /** Of several, the cases of all count, as for a curve whose points they share. */
+  readonly section?: string | readonly string[];
   where?(row: SummaryRow, found: Findings): boolean;
 }
 
 /** What a Node.js program pays comes first. */
 export const BACKENDS: readonly Backend[] = ['js', 'wasm'];
 
+export function sectionIdsOf({ section = [] }: Filter): string[] {
+  return [section].flat();
+}
+
 /** Fastest first, in the first backend that has any. */
-export function pickAll(found: Findings, { subject, where, sections = [''], ...rows }: Filter): SummaryRow[] {
+export function pickAll(found: Findings, { subject, where, section = [], ...rows }: Filter): SummaryRow[] {
+  const sections = [section].flat();
   for (const name of [subject].flat())
     for (const backend of rows.backend ? [rows.backend] : BACKENDS) {
       const picked = sections
-        .flatMap((section) => found.select({ ...rows, take: 'each' }, section, backend))
+        .flatMap((id) => found.select({ ...rows, take: 'each' }, id, backend))
         .filter((row, at, all) => all.findIndex(({ cell }) => cell.id === row.cell.id) === at)
         .filter((row) => (name ?? row.cell.subject) === row.cell.subject && (where?.(row, found) ?? true));
       if (sections.length > 1) picked.sort((a, b) => Number(a.perOpNs) - Number(b.perOpNs));

@@ -14,7 +14,11 @@ const MAX_OVERSUBSCRIBED = 64;
 const MAX_STEP: Readonly<Record<Exclude<Effort, 'quick'>, number>> = { default: 4, thorough: 2 };
 /** A table has room for so many thread counts in 80 columns. */
 export const MAX_SHOWN_COUNTS = 7;
-const MAX_DOUBLING_COUNTS: Readonly<Record<Effort, number>> = { quick: 5, default: MAX_SHOWN_COUNTS, thorough: Infinity };
+const MAX_DOUBLING_COUNTS: Readonly<Record<Effort, number>> = {
+  quick: 5,
+  default: MAX_SHOWN_COUNTS,
+  thorough: Infinity,
+};
 /** With fewer CPUs, a curve has too few points to open a lab. */
 export const MIN_CPUS_FOR_CURVE = 4;
 

@@ -46,7 +46,7 @@ export function sectionTables(
   const { backend, metric } = cases[0].cell;
   const { quantity, count, detailOf } = lab.overview?.tables.at(0) ?? {};
   const table: Omit<TableSpec, 'name'> = {
-    sections: sectionIds(found, section),
+    section: sectionIds(found, section),
     backend,
     ...(quantity === RATE && metric.unit === 'ops/s' && { quantity }),
     ...(count && { count }),
@@ -111,7 +111,7 @@ function casesOf(found: Findings, { section, spec }: MeasuredSection, asked: rea
     const own = all.every(({ cell }) => isControl(cell, found.record)) ? all : all.filter(isShown);
     const workloads = new Set(own.map(keyOf));
     const present = subjectsIn(own);
-    const elsewhere = pickAll(found, { sections: sectionIds(found, section), backend, where: isAsked });
+    const elsewhere = pickAll(found, { section: sectionIds(found, section), backend, where: isAsked });
     return [...own, ...elsewhere.filter((row) => !present.has(row.cell.subject) && workloads.has(keyOf(row)))];
   });
   const askedCount = (cases: readonly SummaryRow[]): number => subjectsIn(cases.filter(isAsked)).size;
