@@ -4,9 +4,9 @@ import { types } from 'node:util';
 import type { SubjectSpec } from '../contract.ts';
 import { Channel } from './channels/channel.ts';
 import { LAYOUT_VERSION } from './control.ts';
-import { codedError, typeError } from './memory/errors.ts';
+import { typeError } from './memory/errors.ts';
 import { isPlain } from './options.ts';
-import { loading } from './pool/pool-messages.ts';
+import { taskModules } from './pool/pool-messages.ts';
 import { Ring } from './rings/ring.ts';
 import { TypedRing } from './rings/typed-ring.ts';
 import { handleOf, recovered, type Shared, type SharedData } from './shared.ts';
@@ -53,13 +53,12 @@ export function open<T extends object>(data: T, algorithm?: SubjectSpec): T {
     return mine ? [[name, mine]] : [];
   });
   if (opened.length > 0) return { ...data, ...Object.fromEntries(opened) };
-  if (loading.module)
-    throw codedError(
-      'ERR_CROSSCORE_INVALID_ARGUMENT',
-      'This thread of a pool has no shared object to open: pass one with pool({ workerData }), or keep the function for the pool and the code of other workers in separate files.',
-    );
+  const poolAdvice =
+    taskModules.size > 0
+      ? ' A thread of a pool gets such an object in an argument or from pool({ workerData }). Keep its functions and the code of other workers in separate files.'
+      : '';
   throw typeError(
-    `Expected an object created by ${Object.keys(HANDLES).join(', ')}, or an object with such fields, found ${found(data)}.`,
+    `Expected an object created by ${Object.keys(HANDLES).join(', ')}, or an object with such fields, found ${found(data)}.${poolAdvice}`,
   );
 }
 

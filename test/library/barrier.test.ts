@@ -41,3 +41,12 @@ test('misuse is an error', async () => {
   await first;
   expect(() => barrier(0)).toThrow('threads');
 });
+
+test('threads that take turns are told to call leave(), which lets the next one in', async () => {
+  const step = barrier(1);
+  const meet = () => inWorker(step, (step, { open }) => open(step).wait());
+  step.wait();
+  await expect(meet()).rejects.toThrow('leave()');
+  step.leave();
+  expect(await meet()).toBe(true);
+});

@@ -61,7 +61,7 @@ describe.skipIf(!buffers)('where buffers of over 4 GiB can be allocated', async 
       const small = new Uint8Array(buffer, 0, 8);
       for (const argument of [view, { small, nested: [view] }, transfer({ view }, [])])
         await expect(workers.run(argument, FUNCTIONS)).rejects.toMatchObject(REJECTION);
-      await expect(workers.broadcast(view, FUNCTIONS)).rejects.toMatchObject(REJECTION);
+      await expect(workers.broadcast(view, FUNCTIONS, { replay: false })).rejects.toMatchObject(REJECTION);
       await expect(named.run('default', new Map([[1, view]]))).rejects.toMatchObject(REJECTION);
       expect(() => pool({ workerData: { view } })).toThrow(expect.objectContaining(REJECTION));
     });

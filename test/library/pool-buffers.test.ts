@@ -17,9 +17,16 @@ test('with module(), a Buffer arrives as a Buffer, as argument and as result', a
   const bytes = Buffer.from('abc');
   const queued = Array.from({ length: 5 }, () => typed.run('base64', bytes));
   expect(await Promise.all(queued)).toEqual(Array(5).fill('YWJj'));
-  expect([await typed.map('base64', [bytes]), await typed.broadcast('base64', bytes)]).toEqual([['YWJj'], ['YWJj']]);
+  expect([await typed.map('base64', [bytes]), await typed.broadcast('base64', bytes, { replay: false })]).toEqual([
+    ['YWJj'],
+    ['YWJj'],
+  ]);
   const results = [await typed.run('encode', 'abc'), ...(await typed.map('encode', ['abc']))];
-  expect([...results, ...(await typed.broadcast('encode', 'abc'))]).toStrictEqual([bytes, bytes, bytes]);
+  expect([...results, ...(await typed.broadcast('encode', 'abc', { replay: false }))]).toStrictEqual([
+    bytes,
+    bytes,
+    bytes,
+  ]);
   expect((await typed.run('returnError', 'abc')).output).toStrictEqual(bytes);
 });
 
@@ -44,7 +51,7 @@ test.for([0, 100, 100_000])('a transferred Buffer of %i bytes arrives without th
   const bytes = Buffer.from('x'.repeat(size));
   const argument = await workers.run<Uint8Array>(transfer(bytes, [bytes.buffer]), BUFFERS);
   const results = [await typed.run('move', size), ...(await typed.map('move', [size, size], { chunk: 2 }))];
-  for (const arrived of [argument, ...results, ...(await typed.broadcast('move', size))])
+  for (const arrived of [argument, ...results, ...(await typed.broadcast('move', size, { replay: false }))])
     expect([arrived.buffer.byteLength, Buffer.from(arrived).toString()]).toEqual([size, 'x'.repeat(size)]);
   expect(bytes.length).toBe(size === 100 ? 100 : 0);
 });

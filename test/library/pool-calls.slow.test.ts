@@ -144,7 +144,7 @@ test('wrong arguments reject, and say what to do', async () => {
   await expect(single.run(1, './calls.ts')).rejects.toThrow("pass new URL('./calls.ts', import.meta.url)");
   await expect(single.run(1, CALLS, { transfer: [] } as object)).rejects.toThrow('found transfer');
   await expect(single.run(1, CALLS, { signal: 1 as never })).rejects.toThrow('{ signal }');
-  await expect(single.broadcast(1, CALLS, { replay: 1 as never })).rejects.toThrow('replay to be a boolean');
+  await expect(single.broadcast(1, CALLS, { replay: 1 as never })).rejects.toThrow('needs the option replay');
   await expect(single.module(CALLS).run(1 as never)).rejects.toThrow('the name of an exported function');
   expect(() => single.module('calls.ts')).toThrow('pass new URL(');
   expect(() => pool({ maxQueue: -1 })).toThrow('Expected maxQueue to be a whole number');
@@ -155,7 +155,7 @@ test('wrong arguments reject, and say what to do', async () => {
 test('named exports have their types, and may be CommonJS', async () => {
   expectTypeOf(await calls.run('waitAndRead')).toEqualTypeOf<boolean>();
   expectTypeOf(await calls.map('repeat', [1])).toEqualTypeOf<string[]>();
-  expectTypeOf(await calls.broadcast('thread')).toEqualTypeOf<number[]>();
+  expectTypeOf(await calls.broadcast('thread', undefined, { replay: false })).toEqualTypeOf<number[]>();
   // @ts-expect-error: it takes a number
   await calls.run('half', '4');
   // @ts-expect-error: it is no function
@@ -270,14 +270,17 @@ test('a thread that ends fails only the call that it runs', async () => {
 
 test('close() finishes pending calls, and a forced one rejects them', async () => {
   const [[gentle, first], [forced, second], slow] = [start({ threads: 1 }), start({ threads: 1 }), held()];
-  const finished = Promise.all([...range(9).map((i) => gentle.run('half', 2 * i)), gentle.broadcast('half', 18)]);
+  const finished = Promise.all([
+    ...range(9).map((i) => gentle.run('half', 2 * i)),
+    gentle.broadcast('half', 18, { replay: false }),
+  ]);
   await first.close();
   expect((await finished).flat()).toEqual(range(10));
   await expect(gentle.run('half', 1)).rejects.toThrow('call run() before close()');
 
   const rejected = Promise.allSettled([
     ...range(4).map(() => forced.run('held', slow.item)),
-    forced.broadcast('thread'),
+    forced.broadcast('thread', undefined, { replay: false }),
   ]);
   await slow.begun();
   await second.close({ force: true });
@@ -290,17 +293,17 @@ test('a broadcast runs once on each thread, before later calls, and holds up no 
   const [two] = start({ threads: 2 });
   const slow = held();
   const running = two.run('held', slow.item);
-  const broadcast = two.broadcast('note', 'all');
+  const broadcast = two.broadcast('note', 'all', { replay: false });
   expect(await two.run('note', 'later')).toEqual(['all', 'later']);
   slow.release();
   expect(await broadcast).toEqual([['all'], ['all']]);
   await running;
-  expect(new Set(await two.broadcast('thread')).size).toBe(2);
-  await expect(two.broadcast('fail', 'no')).rejects.toThrow(RangeError);
-  await expect(two.broadcast('note', () => {})).rejects.toHaveProperty('name', 'DataCloneError');
+  expect(new Set(await two.broadcast('thread', undefined, { replay: false })).size).toBe(2);
+  await expect(two.broadcast('fail', 'no', { replay: false })).rejects.toThrow(RangeError);
+  await expect(two.broadcast('note', () => {}, { replay: false })).rejects.toHaveProperty('name', 'DataCloneError');
 });
 
-test('a broadcast does not wait for the end of an aborted call, and a new thread replays those that do not opt out', async () => {
+test('a broadcast does not wait for the end of an aborted call, and a new thread replays those that ask for it', async () => {
   const [one] = start({ threads: 1, replaceAfterMs: 1 });
   const [slow, abort] = [held(), new AbortController()];
   await one.broadcast('note', 'first', { replay: true });

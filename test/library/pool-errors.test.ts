@@ -105,11 +105,15 @@ test.for<[what: string, code: string, act: () => Promise<unknown>]>([
   ['an item that cannot be cloned', 'TASK_FAILED', () => workers.map([() => {}], moduleOf('() => 1'))],
   ['a map whose thread exits', 'THREAD_ENDED', () => workers.map([1], moduleOf('() => process.exit()'))],
   ['a call whose thread exits', 'THREAD_ENDED', () => workers.run(1, moduleOf('() => process.exit()'))],
-  ['a broadcast whose thread exits', 'THREAD_ENDED', () => workers.broadcast(1, moduleOf('() => process.exit()'))],
+  [
+    'a broadcast whose thread exits',
+    'THREAD_ENDED',
+    () => workers.broadcast(1, moduleOf('() => process.exit()'), { replay: false }),
+  ],
   [
     'a thread that cannot start',
     'THREAD_START_FAILED',
-    () => pool({ execArgv: ['--no-such-flag'] }).broadcast(1, moduleOf('1')),
+    () => pool({ execArgv: ['--no-such-flag'] }).broadcast(1, moduleOf('1'), { replay: false }),
   ],
   ['a module without a function', 'INVALID_ARGUMENT', () => workers.run(1, moduleOf('1'))],
   ['a path instead of a URL', 'INVALID_ARGUMENT', () => workers.run(1, './work.js')],
@@ -127,7 +131,8 @@ test('a signal that a getter of the argument aborts is honoured', async () => {
   for (const method of ['run', 'broadcast', 'map'] as const) {
     const abort = new AbortController();
     const argument = [Object.defineProperty({}, 'field', { get: () => abort.abort(), enumerable: true })];
-    const call = (workers[method] as typeof workers.run)(argument, moduleOf('() => 1'), { signal: abort.signal });
+    const options = { signal: abort.signal, ...(method === 'broadcast' && { replay: false }) };
+    const call = (workers[method] as typeof workers.run)(argument, moduleOf('() => 1'), options);
     expect(await call.catch((error) => error), method).toBe(abort.signal.reason);
   }
 });

@@ -128,7 +128,11 @@ test.for([
   const workers = poolForTest({ threads: 1, replaceAfterMs });
   const first = await threadOf(workers);
   const running = await abandon(workers);
-  const later = Promise.all([threadOf(workers), workers.map([0], THREAD), workers.broadcast(0, THREAD)]);
+  const later = Promise.all([
+    threadOf(workers),
+    workers.map([0], THREAD),
+    workers.broadcast(0, THREAD, { replay: false }),
+  ]);
   await vi.advanceTimersByTimeAsync(elapsedMs!);
   running.release();
   expect((await later).flat()).toEqual([first, first, first]);
@@ -200,9 +204,9 @@ test('once all threads are stuck, all are replaced', async () => {
 
 test('a broadcast replaces the one stuck thread that it waits for', async () => {
   const workers = poolForTest({ threads: 2 });
-  const before = await workers.broadcast<number>(0, THREAD);
+  const before = await workers.broadcast<number>(0, THREAD, { replay: false });
   await abandon(workers);
-  const after = workers.broadcast<number>(0, THREAD);
+  const after = workers.broadcast<number>(0, THREAD, { replay: false });
   await vi.advanceTimersByTimeAsync(3000);
   expect((await after).map((id) => before.includes(id)).sort()).toEqual([false, true]);
 });
@@ -264,9 +268,9 @@ test('after an idle timeout, each call starts one thread, which replays broadcas
 
 test('a broadcast reaches as many threads as the pool may have, also while they time out', async () => {
   const workers = poolForTest({ threads: 2, idleTimeoutMs: 100 });
-  const before = await workers.broadcast(0, THREAD);
+  const before = await workers.broadcast(0, THREAD, { replay: false });
   vi.advanceTimersByTime(100);
-  expect(new Set([...before, ...(await workers.broadcast(0, THREAD))]).size).toBe(4);
+  expect(new Set([...before, ...(await workers.broadcast(0, THREAD, { replay: false }))]).size).toBe(4);
 });
 
 test.for(['SIGTERM', 0, null, new Event('abort')])('close() may be a listener that is passed %s', async (argument) => {

@@ -1,15 +1,9 @@
 /** All threads of a pool have the same state, and no value changes on its way. */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type PoolOptions, pool, team } from '../../src/library/index.ts';
 
 const SOURCE = `
   import { threadId, workerData } from 'node:worker_threads';
-  let total = 0;
-  export const add = (amount) => void (total += amount.length ?? amount);
-  export const read = () => total;
-  export const thread = () => threadId;
-  export const exit = () => process.exit(1);
   export const settings = () => [workerData.rate, process.env.RATE];
   export const echo = (value) => value;
   export function held({ value, words }) {
@@ -42,46 +36,7 @@ test('a later thread gets the environment of the first', async () => {
   vi.stubEnv('RATE', '1');
   await tasks.run('settings');
   vi.stubEnv('RATE', '2');
-  expect(await tasks.broadcast('settings')).toEqual(Array(2).fill([undefined, '1']));
-});
-
-test('1,000 broadcasts are replayed. After more, the remaining threads do the work, and then it fails', async () => {
-  const tasks = tasksOf({ threads: 2 });
-  const readAll = () => Promise.all(Array.from({ length: 8 }, () => tasks.run('read')));
-  const crash = () => expect(tasks.run('exit')).rejects.toHaveProperty('code', 'ERR_CROSSCORE_THREAD_ENDED');
-  await Promise.all(Array.from({ length: 1000 }, () => tasks.broadcast('add', 1)));
-  await tasks.broadcast('add', 1, { replay: true });
-  await crash();
-  expect(await tasks.broadcast('read', 0, { replay: false })).toEqual([1001, 1001]);
-
-  await tasks.broadcast('add', 1);
-  await crash();
-  expect(await readAll()).toEqual(Array(8).fill(1002));
-  await crash();
-  for (const work of [tasks.run('read'), tasks.map('read', [0]), tasks.broadcast('read')])
-    await expect(work).rejects.toMatchObject({
-      code: 'ERR_CROSSCORE_THREAD_START_FAILED',
-      message: expect.stringContaining('replay: false'),
-    });
-});
-
-test('the replay log keeps 64 MiB besides its largest argument, and shared memory counts once', async () => {
-  const tasks = tasksOf({ threads: 1 });
-  const sharedBytes = (mib: number) => new Uint8Array(new SharedArrayBuffer(mib * 2 ** 20));
-  const table = sharedBytes(100);
-  for (const bytes of [table, table, sharedBytes(60)]) await tasks.broadcast('add', bytes);
-  await tasks.run('exit').catch(() => {});
-  expect(await tasks.run('read')).toBe(260 * 2 ** 20);
-  await tasks.broadcast('add', 'x'.repeat(5 * 2 ** 20));
-  await tasks.run('exit').catch(() => {});
-  await expect(tasks.run('read')).rejects.toThrow('64 MiB');
-});
-
-test('a thread does not time out if no other could get its state', async () => {
-  const tasks = tasksOf({ threads: 1, idleTimeoutMs: 1 });
-  await Promise.all(Array.from({ length: 1001 }, () => tasks.broadcast('add', 1)));
-  await sleep(30);
-  expect(await tasks.run('read')).toBe(1001);
+  expect(await tasks.broadcast('settings', undefined, { replay: false })).toEqual(Array(2).fill([undefined, '1']));
 });
 
 test('an item of a rejected map does not overwrite the result of its retry', async () => {
@@ -132,7 +87,7 @@ test('errors inside arguments, items and results keep their name and fields', as
   const copies = [
     await tasks.run('echo', value),
     ...(await tasks.map('echo', [value])),
-    ...(await tasks.broadcast('echo', value)),
+    ...(await tasks.broadcast('echo', value, { replay: false })),
   ];
   for (const copy of copies) expect(copy).toMatchObject({ error: { ...fields, message: 'missing', cause: fields } });
 });

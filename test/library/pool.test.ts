@@ -86,6 +86,23 @@ test.for<[what: string, item: Item | (() => void), message: string]>([
   expect(await map([5, 6])).toEqual([25, 36]);
 });
 
+test('a thread may give work to other modules, even while it loads, but never to one of its own tasks', async () => {
+  const index = new URL('../../src/library/index.ts', import.meta.url);
+  const nesting = `data:text/javascript,${encodeURIComponent(`import { pool } from '${index}';
+    const inner = pool({ threads: 1 });
+    const doubled = await inner.run(21, 'data:text/javascript,export default (n) => 2 * n');
+    export default (isOuter) => (isOuter ? inner.run(false, import.meta.url) : doubled);`)}`;
+  expect(await workers.run(false, nesting)).toBe(42);
+  await expect(workers.run(true, nesting)).rejects.toThrow('isMainThread');
+});
+
+test('a module may export a promise of its function', async () => {
+  const promised = 'data:text/javascript,export default Promise.resolve((n) => n + 1)';
+  expect([await workers.run(1, promised), await workers.map([2], promised)]).toEqual([2, [3]]);
+  const failing = 'data:text/javascript,export default Promise.reject(new Error("no config"))';
+  await expect(workers.run(1, failing)).rejects.toThrow('no config');
+});
+
 test('errors of a module name it, and say what to do', async () => {
   const call = (module: URL | string) => workers.map([1], module);
   await expect(call(new URL('missing.ts', WORK))).rejects.toThrow(/missing\.ts failed: Cannot find module/);

@@ -70,7 +70,7 @@ test('a team and a pool pin their threads, and close() unpins the caller', async
   }
   expect([found, availableParallelism()]).toEqual([pin.cpus, before]);
   await using workers = pool({ pin });
-  expect((await workers.broadcast(0, module)).sort()).toEqual(pin.cpus.toSorted());
+  expect((await workers.broadcast(0, module, { replay: false })).sort()).toEqual(pin.cpus.toSorted());
 });
 
 test("threads that start beside a pinned team get their creator's other CPUs", async ({ skip }) => {

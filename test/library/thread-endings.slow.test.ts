@@ -40,8 +40,8 @@ const WRITING = `export default function write() {
   void (async () => { for (let line = 0; line < 300; line++) await new Promise((done) => log.write('x', done)); })();
 }`;
 const STARTS = {
-  pool: 'const threads = pool({ threads: 2 }); await threads.broadcast(0, url);',
-  team: "const threads = await team(url, { threads: 2 }); await threads.forAsync('default', { to: 2, schedule: 'static' });",
+  pool: 'const threads = pool({ threads: 2, closeTimeoutMs: 3000 }); await threads.broadcast(0, url, { replay: false });',
+  team: "const threads = await team(url, { threads: 2, closeTimeoutMs: 3000 }); await threads.forAsync('default', { to: 2, schedule: 'static' });",
 };
 
 test.for([
@@ -51,19 +51,21 @@ test.for([
   ['pool', '', LINGERING],
   ['team', 'await threads.close(); process.exit();', LINGERING],
   ['team', '', ''],
-] as const)('%# a %s finishes its buffered writes, but not its timers and sockets', async ([kind, end, lingering]) => {
+  ['team', '', LINGERING],
+] as const)('%# a %s finishes its writes, and warns once of what stays open', async ([kind, end, lingering]) => {
   const outcome = await run(WRITING + lingering, STARTS[kind] + end);
-  expect(outcome).toMatchObject(CLEAN);
+  expect(outcome.code).toBe(0);
+  expect(outcome.stderr.match(/because .*? still/g)).toEqual(lingering ? ['because a timer and a server still'] : null);
   expect(outcome.file).toHaveLength(600);
 });
 
-test('a thread that times out finishes its writes', async () => {
+test('an idle thread finishes its writes, however long they take', async () => {
   const main = `process.on('worker', (worker) => worker.on('exit', () => process.exit()));
     setInterval(() => {}, 1000);
-    globalThis.kept = pool({ threads: 1, idleTimeoutMs: 0 }); // The threads of a collected pool wait for their timers.
+    globalThis.kept = pool({ threads: 1, idleTimeoutMs: 0, closeTimeoutMs: 1 }); // A collected pool has no time limit.
     await kept.run(0, url);`;
   const outcome = await run(WRITING + LINGERING, main);
-  expect(outcome).toMatchObject(CLEAN);
+  expect(outcome).toMatchObject({ code: 0, stderr: expect.stringContaining('CROSSCORE_THREAD_KEPT_ALIVE') });
   expect(outcome.file).toHaveLength(300);
 });
 
@@ -74,7 +76,7 @@ test('a thread finishes a compressed file, and prints from its exit listener', a
     gzip.end(process.getBuiltinModule('node:crypto').randomBytes(2 ** 22));
     process.on('exit', () => console.log('ended'));
   }`;
-  const outcome = await run(tasks + LINGERING, 'await pool({ threads: 1 }).run(0, url);');
+  const outcome = await run(tasks, 'await pool({ threads: 1 }).run(0, url);');
   expect(outcome).toMatchObject({ ...CLEAN, stdout: 'ended\n' });
   expect(gunzipSync(outcome.file).length).toBe(2 ** 22);
 });
@@ -86,13 +88,16 @@ test("a pool keeps its state for the program's beforeExit listener", async () =>
   expect(await run('let calls = 0; export default () => ++calls;', main)).toMatchObject({ ...CLEAN, stdout: '2\n' });
 });
 
-test('I/O that never ends is an error, at close() and at the end of the program', async () => {
-  const tasks = "export default () => void (async () => { for (;;) await fs.promises.stat('.'); })();";
-  const outcomes = await Promise.all(
-    ['await threads.close();', ''].map((end) =>
-      run(tasks, `const threads = pool(); await threads.run(0, url); ${end}`),
-    ),
-  );
+test.for([
+  ['I/O that never ends', "(async () => { for (;;) await fs.promises.stat('.'); })()"],
+  ['a callback that never returns', 'setTimeout(() => { for (;;); }, 1)'],
+])('%s is an error, at close() and at the end of the program', async ([, work]) => {
+  const starts = [
+    'const threads = pool({ closeTimeoutMs: 100 }); await threads.run(0, url);',
+    "const threads = await team(url, { threads: 1, closeTimeoutMs: 100 }); await threads.forAsync('default', 1);",
+  ];
+  const programs = starts.flatMap((start) => [start, `${start} await threads.close();`]);
+  const outcomes = await Promise.all(programs.map((main) => run(`export default () => void ${work};`, main)));
   for (const outcome of outcomes)
     expect(outcome).toMatchObject({ code: 1, stderr: expect.stringContaining('writes may be lost') });
 });
@@ -143,10 +148,32 @@ const SLOW_ITEM = `export default async function (ms) {
   fs.appendFileSync('out', 'tail');
 }`;
 
-test('the running items of a failed map finish, however long they take', async () => {
-  const main = 'const threads = pool({ threads: 2 }); await threads.map([5500, undefined], url).catch(() => {});';
+test('the running items of a failed map finish within closeTimeoutMs', async () => {
+  const main = 'const threads = pool({ threads: 2 }); await threads.map([300, undefined], url).catch(() => {});';
   for (const outcome of await Promise.all(['await threads.close();', ''].map((end) => run(SLOW_ITEM, main + end))))
     expect({ ...outcome, file: String(outcome.file) }).toMatchObject({ ...CLEAN, file: 'head tail' });
+});
+
+test.for(['await threads.close();', ''])('%# an endless item of a failed map ends with a warning', async (end) => {
+  const main = 'const threads = pool({ threads: 2 }); await threads.map([1e9, undefined], url).catch(() => {});';
+  const { code, stderr } = await run(SLOW_ITEM, main + end);
+  expect([code, stderr]).toEqual([0, expect.stringContaining('raise closeTimeoutMs')]);
+});
+
+test('a thread prints each line once that it writes while the program ends', async () => {
+  // The main thread blocks until the first line is on its way, so it never receives that line.
+  const tasks = `export default (words) => void (async () => {
+    while (Atomics.load(words, 0) === 0) await sleep(1); // [relaxed] pairs with the main thread's store
+    for (const line of [1, 2]) console.log(String(line));
+    Atomics.store(words, 1, 1); // [relaxed] pairs with the main thread's wait
+    Atomics.notify(words, 1);
+    await sleep(20);
+    console.log('3');
+  })();`;
+  const main = `const words = new Int32Array(new SharedArrayBuffer(8));
+    await pool({ threads: 1 }).run(words, url);
+    process.once('beforeExit', () => Atomics.store(words, 0, 1) && Atomics.wait(words, 1, 0));`;
+  expect(await run(tasks, main)).toMatchObject({ ...CLEAN, stdout: '1\n2\n3\n' });
 });
 
 test.for([

@@ -53,7 +53,7 @@ test.for([6, 300_000])(
     const results = await Promise.all([
       ...calls,
       typed.map('overwrite', items),
-      typed.broadcast('overwrite', items[0]),
+      typed.broadcast('overwrite', items[0], { replay: false }),
     ]);
     expect(results.flat()).toEqual(Array(8).fill(7));
     expect(items[0].numbers).toBe(numbers);

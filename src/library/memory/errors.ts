@@ -21,6 +21,10 @@ export function withCode<E extends Error>(code: ErrorCode, error: E): E & { code
   return Object.assign(error, { code });
 }
 
+export function codedWarning(code: string, message: string): Error {
+  return Object.assign(new Error(message), { name: 'Warning', code });
+}
+
 export function codedError(code: ErrorCode, message: string, options?: ErrorOptions): Error {
   return withCode(code, new Error(message, options));
 }

@@ -9,21 +9,22 @@ import { CALL, type Target, type Task } from './pool-messages.ts';
 import { type Parcel, Posted, parcelOf } from './pool-values.ts';
 import { takeTransfer } from './transfer.ts';
 
+/** Whether threads that start later make the call too. `'latest'`: until a newer such call of the function has succeeded. */
+export type ReplayMode = boolean | 'latest';
+
 /** All that is kept of a broadcast for later threads. */
 export interface Request {
   readonly target: Target;
   readonly argument: Parcel;
+  readonly replay: ReplayMode;
+  isRejected: boolean;
 }
 
 export class Broadcast {
   readonly request: Request;
-  /** Whether threads that start later make the call too. With a size, they do as long as the pool's log has room. */
-  readonly replay: boolean | { readonly bytes: number };
   readonly results: Promise<unknown[]>;
   /** Whether the promise is settled. */
   isOver = false;
-  /** See `Task`. */
-  hasFailed = false;
   readonly #found: unknown[] = [];
   readonly #unsubscribe: () => void;
   #partsLeft = 0;
@@ -31,12 +32,12 @@ export class Broadcast {
   #reject!: (reason: unknown) => void;
 
   /** Throws if the argument cannot be cloned. */
-  constructor(target: Target, argument: unknown, replay: Broadcast['replay'], signal: AbortSignal | undefined) {
+  constructor(target: Target, argument: unknown, replay: ReplayMode, signal: AbortSignal | undefined) {
     const [copied] = takeTransfer(argument) ?? [argument];
     const parcel = parcelOf(copied, target);
-    this.request = { target, argument: parcel instanceof Posted ? parcel.snapshot() : parcel };
+    const kept = parcel instanceof Posted ? parcel.snapshot() : parcel;
+    this.request = { target, argument: kept, replay, isRejected: false };
     signal?.throwIfAborted(); // by a getter of the argument
-    this.replay = replay;
     this.results = new Promise((resolve, reject) => {
       this.#resolve = resolve;
       this.#reject = reject;
@@ -59,6 +60,7 @@ export class Broadcast {
 
   /** Does nothing if the broadcast has settled. */
   reject(reason: unknown): void {
+    if (!this.isOver) this.request.isRejected = true;
     this.#end();
     this.#reject(reason);
   }
@@ -115,12 +117,7 @@ export class Part extends PinnedCall {
     return this.#broadcast.isOver;
   }
 
-  get hasFailed(): boolean {
-    return this.#broadcast.hasFailed;
-  }
-
   reject(reason: unknown): void {
-    if (!this.isOver) this.#broadcast.hasFailed = true;
     this.#broadcast.reject(reason);
   }
 
@@ -131,7 +128,6 @@ export class Part extends PinnedCall {
 
 /** One on a thread that has started later. Its result is discarded. */
 export class Replay extends PinnedCall {
-  readonly isOver = false;
   readonly reject: (reason: unknown) => void;
 
   constructor(request: Request, onFailure: (reason: unknown) => void) {
@@ -139,5 +135,23 @@ export class Replay extends PinnedCall {
     this.reject = onFailure;
   }
 
+  get isOver(): boolean {
+    return false;
+  }
+
   resolve(): void {}
+}
+
+/** A replay that is needed only if the broadcast that was to replace it has been rejected. */
+export class Fallback extends Replay {
+  readonly #replacement: Request;
+
+  constructor(request: Request, replacement: Request, onFailure: (reason: unknown) => void) {
+    super(request, onFailure);
+    this.#replacement = replacement;
+  }
+
+  override get isOver(): boolean {
+    return !this.#replacement.isRejected;
+  }
 }

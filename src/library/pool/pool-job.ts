@@ -58,10 +58,6 @@ class Range implements Task {
     return this.job.isOver;
   }
 
-  get hasFailed(): boolean {
-    return this.job.hasFailed;
-  }
-
   get series(): number | undefined {
     return this.job.series;
   }
@@ -113,7 +109,6 @@ class Range implements Task {
 
   /** Rejects the map with an error that says what has failed: `item 17`, a module, or one of a range of items. */
   fail(code: ErrorCode, cause: unknown, what = this.target.module): void {
-    if (!this.isOver) this.job.hasFailed = true;
     this.reject(failure(code, what, cause));
   }
 
@@ -140,8 +135,6 @@ export class Job {
   readonly stop: Words = allocateWords(1);
   /** Whether the promise is settled. */
   isOver = false;
-  /** See `Task`. */
-  hasFailed = false;
   readonly #total: number;
   readonly #found: unknown[];
   readonly #options: MapOptions;

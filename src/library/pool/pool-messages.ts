@@ -3,6 +3,7 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { i32, Words } from '../../contract.ts';
 import type { ErrorCode } from '../memory/errors.ts';
+import { perThread } from '../threads/host.ts';
 import type { Pinning } from '../threads/pinning.ts';
 import type { PortableArray } from './pool-arrays.ts';
 import { type Packed, pack } from './pool-errors.ts';
@@ -22,6 +23,9 @@ export interface Seat {
   readonly port: MessagePort;
   /** What the thread tells the pool apart from its replies. */
   readonly status: Words;
+  /** For `exitAfter`. */
+  readonly closeTimeoutMs: number;
+  readonly keptAliveBy: Words;
 }
 
 /** The words of the status. The first is the index of the item of a map that the thread is running + 1; 0: none. */
@@ -51,14 +55,17 @@ export const CALL = 0;
 export const CHUNK = 1;
 /** The value is a `Target`, which later requests name by its id. */
 export const DEFINE = 2;
-/** The value has the next three flags. The thread exits once it has finished its writes and its streams. */
+/** The thread exits once its event loop is empty. The value is one of the next four endings. */
 export const EXIT = 3;
-/** It also waits for its timers and sockets, as an ordinary worker does. */
-export const DRAINS = 1;
-/** The pool's own thread is exiting, and forwards no more output. */
-export const IS_LAST = 2;
-/** Nobody will finish its streams. */
-export const DROPS_STREAMS = 4;
+
+/** The pool was garbage-collected. That must not change what a program does, so the thread has no time limit. */
+export const COLLECTED = 0;
+/** The pool goes on without the thread, which gets `closeTimeoutMs`, and more while it has pending I/O. */
+export const RETIRED = 1;
+/** The pool is closed, and the thread gets `closeTimeoutMs`. */
+export const CLOSED = 2;
+/** As CLOSED, but the pool's own thread is exiting, and forwards no more output. */
+export const PROGRAM_ENDED = 3;
 
 /** The headers of replies. This one answers a request that was withdrawn or has no result. */
 export const PASSED = 0;
@@ -74,8 +81,6 @@ export interface Task {
   readonly target: Target;
   /** Whether nobody waits for its result any more. */
   readonly isOver: boolean;
-  /** Whether it is over because another part of its map or broadcast has failed, and not by the caller's wish. */
-  readonly hasFailed?: boolean;
   /** Whether it can be withdrawn and sent to another thread. If not, it is sent only to an idle thread. */
   readonly isMovable: boolean;
   /** The same for chunks of one map that have a fixed length: how long the last ones took predicts the next. */
@@ -121,5 +126,5 @@ export function unreadable(error: unknown): Failure {
   return { what: undefined, cause: pack(error) };
 }
 
-/** Whether this thread is loading the module of a pool. */
-export const loading = { module: false };
+/** The URLs of the modules that this thread has loaded as the tasks of a pool, or is loading. */
+export const taskModules = /* @__PURE__ */ perThread('task-modules', () => new Set<string>());

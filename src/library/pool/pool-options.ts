@@ -19,9 +19,8 @@ export interface PoolOptions {
    */
   readonly maxQueue?: number | undefined;
   /**
-   * How long `close()` and the end of the program wait for running items and calls that were aborted, before their threads
-   * are terminated. Default: 5,000. If you pass it, it also limits the wait for the running items of a failed map. Pending work
-   * has no time limit.
+   * How long `close()` and the end of the program wait for an abandoned task, and then for a thread's timers, connections
+   * and writes, before they terminate the thread. Pending work has no time limit. Default: 5,000.
    */
   readonly closeTimeoutMs?: number | undefined;
   /**
@@ -35,8 +34,8 @@ export interface PoolOptions {
    */
   readonly replaceWhen?: 'all' | 'any' | undefined;
   /**
-   * End a thread that has had no task and no open stream for this long, once it has finished its writes. Its module's state,
-   * timers and connections end with it; later work starts a new thread. Default: `Infinity`.
+   * End a thread that has had no task and no open stream for this long. Its module's state ends with it, and later work
+   * starts a new thread. Default: `Infinity`.
    */
   readonly idleTimeoutMs?: number | undefined;
   /** Pins each thread to a CPU: `chooseCpus('cores')` of `crosscore/machine`. A failure is a process warning. */
@@ -58,8 +57,6 @@ export interface Settings {
   readonly threads: number;
   readonly maxQueue: number;
   readonly closeTimeoutMs: number;
-  /** Whether that limit also applies to the running items of a failed map. */
-  readonly limitsFailedWork: boolean;
   readonly replaceAfterMs: number;
   readonly replaceWhen: 'all' | 'any';
   readonly idleTimeoutMs: number;
@@ -95,7 +92,6 @@ export function settingsOf(options: PoolOptions): Settings {
     threads,
     maxQueue,
     closeTimeoutMs,
-    limitsFailedWork: options.closeTimeoutMs !== undefined,
     replaceAfterMs,
     replaceWhen,
     idleTimeoutMs,
@@ -111,7 +107,7 @@ function copyOf(workerData: unknown): Posted {
   return copy;
 }
 
-function requireLimit(name: string, value: number, least: number, most: number): void {
+export function requireLimit(name: string, value: number, least: number, most: number): void {
   if (value !== Number.POSITIVE_INFINITY) requireWhole(name, value, least, most, 'correct it, or pass Infinity');
 }
 

@@ -17,7 +17,8 @@
  * | stuck     | isStuck                  | no           | idle; replaced if a broadcast waits for it, or other work waits |
  * |           |                          |              | and all `threads` are stuck (or `replaceWhen` is 'any')         |
  * | replaced  | isReplaced               | no           | exits when its task ends                                        |
- * | ending    | isRetired && !isReplaced | no           | exits after its writes; replaced after replaceAfterMs           |
+ * | ending    | isRetired && !isReplaced | no           | exits when its event loop is empty, or after closeTimeoutMs;    |
+ * |           |                          |              | replaced after replaceAfterMs                                   |
  *
  * The states of the pool. `terminate` rejects the pending work and interrupts all threads, in any state.
  *
@@ -26,20 +27,21 @@
  * | open     | !#isDraining                    | draining by `close`, or by `drain` when the Pool is garbage-collected   |
  * | draining | #isDraining && #hasPendingWork  | ending when the last work has settled                                   |
  * | ending   | #isDraining && !#hasPendingWork | ended when all threads have exited or only serve streams. Idle ones     |
- * |          |                                 | exit after their writes, or with #drains also their timers. After       |
- * |          |                                 | `close`, aborted tasks are terminated after closeTimeoutMs              |
+ * |          |                                 | are asked to end. After `close`, abandoned tasks are terminated after   |
+ * |          |                                 | closeTimeoutMs                                                          |
  * | ended    | ending, and no awaited thread   | none; `close` resolves                                                  |
  */
 import { AsyncResource } from 'node:async_hooks';
 import { codedError } from '../memory/errors.ts';
+import { warnKeptAlive } from '../threads/end-deadline.ts';
 import { availableCpus } from '../threads/pinning.ts';
 import { failAtProgramEnd } from '../threads/program-end.ts';
 import { type Entry, Queue } from '../waiting/queue.ts';
 import { isTurnDue, takeTurn } from '../waiting/turns.ts';
-import { Broadcast, Part, type PinnedCall, Replay } from './pool-broadcast.ts';
+import { Broadcast, Part, type PinnedCall } from './pool-broadcast.ts';
 import { Call, type CallListener } from './pool-call.ts';
 import { Job } from './pool-job.ts';
-import type { Target, Task } from './pool-messages.ts';
+import { CLOSED, COLLECTED, RETIRED, type Target, type Task } from './pool-messages.ts';
 import type { Settings } from './pool-options.ts';
 import { ReplayLog } from './pool-replay.ts';
 import { SparePolicy } from './pool-spares.ts';
@@ -59,7 +61,7 @@ export class Scheduler {
   /** The number of calls of `run` that have not settled. */
   pendingCalls = 0;
   /** What each new thread calls first. */
-  readonly replayLog = new ReplayLog();
+  readonly #replayLog = new ReplayLog();
   readonly #settings: Settings;
   readonly #spares: SparePolicy;
   readonly #cpus = availableCpus();
@@ -83,8 +85,6 @@ export class Scheduler {
   #isDraining = false;
   /** Set by `close`. */
   #closed: Promise<void> | undefined;
-  /** Whether the threads of an ending pool also wait for their timers and sockets. */
-  #drains = true;
   /** Set from `close` until that settles. */
   #settleClosed: (() => void) | undefined;
   /** Why `close` will be rejected. */
@@ -92,6 +92,8 @@ export class Scheduler {
   /** Set while the end of the program would report `#loss`, because `close` has not been called. */
   #forgetLoss: (() => void) | undefined;
   #closeTimer: NodeJS.Timeout | undefined;
+  /** The kinds of resources that a warning has named. Each is named once, however many threads it keeps alive. */
+  #warnedKinds = 0;
   #isUpdating = false;
   /**
    * The work whose `call` or `run` is on the stack. It has several entries if a getter of an argument calls the pool.
@@ -137,12 +139,12 @@ export class Scheduler {
     try {
       return await work.results;
     } catch (error) {
-      if (work instanceof Broadcast) this.replayLog.delete(work);
       this.#reclaim();
       // A thread that has missed the stop is still copying a block of results, which must not overwrite those of a retry.
       for (const thread of this.#threads) while (thread.isWriting) await takeTurn();
       throw error;
     } finally {
+      if (work instanceof Broadcast) this.#replayLog.settle(work.request);
       this.#queue.remove(entry);
       this.#pending.delete(work);
       this.#update();
@@ -166,7 +168,7 @@ export class Scheduler {
     for (const work of this.#entering.splice(0)) {
       (work instanceof Call ? work.result : work.results).catch(() => {}); // Its caller has never got the promise.
       work.reject(reason);
-      if (work instanceof Broadcast) this.replayLog.delete(work);
+      if (work instanceof Broadcast) this.#replayLog.settle(work.request);
       if (!(work instanceof Call)) this.#pending.delete(work);
     }
     for (const thread of this.#threads) thread.repair(reason);
@@ -182,8 +184,7 @@ export class Scheduler {
   }
 
   /** Ends each thread once no work is pending, with the close timeout. Settles when the pool has ended. */
-  close(drains: boolean): Promise<void> {
-    if (!this.isClosed) this.#drains = drains;
+  close(): Promise<void> {
     this.#forgetLoss?.();
     this.#closed ??= new Promise((resolve, reject) => {
       this.#settleClosed = () => (this.#loss ? reject(this.#loss) : resolve());
@@ -194,7 +195,6 @@ export class Scheduler {
 
   /** Rejects the pending work and interrupts all threads. */
   terminate(reason: Error): void {
-    this.#drains = false;
     this.#loss = undefined;
     for (const work of [...this.#pending, ...this.#queue]) work.reject(reason);
     for (const thread of this.#threads) thread.terminate(reason);
@@ -282,11 +282,6 @@ export class Scheduler {
     return this.isClosed ? !thread.isOnlyStreaming : thread.isAbandoned && !thread.graceTimer.hasExpired;
   }
 
-  /** The other items of a failed map run to their end, as with `Promise.all`. Only an abort suggests that a task may hang. */
-  #hasNoTimeLimit(thread: PoolThread): boolean {
-    return thread.runsFailedWork && !this.#settings.limitsFailedWork;
-  }
-
   /** Gives a first task to as many threads as the pool may have, then further ones to those with the fewest. */
   #dispatch(): void {
     this.#open = undefined;
@@ -297,7 +292,7 @@ export class Scheduler {
       for (const thread of this.#threads) {
         if (thread.pinned.length > 0) thread.sendPinned();
         if (thread.isIdle) {
-          if (this.#isSpent(thread)) thread.end(false);
+          if (this.#isSpent(thread)) thread.end(RETIRED);
           else if (thread.hasRoom) idle ??= thread; // the oldest, so that the others can time out
         } else if (thread.hasRoom) {
           if (!thread.isAbandoned && !(busy && busy.load <= thread.load)) busy = thread;
@@ -323,20 +318,13 @@ export class Scheduler {
     }
   }
 
-  /** Whether an idle thread should end. Without the replay log, no other could get its state. */
+  /** Whether an idle thread should end. */
   #isSpent(thread: PoolThread): boolean {
-    const hasTimedOut = thread.idleTimer.hasExpired && this.replayLog.isComplete;
-    return (thread.isRetired || hasTimedOut) && !thread.isOnlyStreaming;
-  }
-
-  /** Without the replay log, the pool makes do with the threads that it has. Once none is left, each attempt to start one fails its work. */
-  get #size(): number {
-    if (this.replayLog.isComplete) return this.#settings.threads;
-    return this.#threads.filter(({ isRetired }) => !isRetired).length || this.#settings.threads;
+    return (thread.isRetired || thread.idleTimer.hasExpired) && !thread.isOnlyStreaming;
   }
 
   get #canGrow(): boolean {
-    return this.#threads.length - this.#replacedCount < this.#size;
+    return this.#threads.length - this.#replacedCount < this.#settings.threads;
   }
 
   #hasMoreTasksThan(count: number): boolean {
@@ -387,16 +375,15 @@ export class Scheduler {
   #spread(broadcast: Broadcast): void {
     for (const thread of this.#threads) if (!thread.isReplaced) thread.pinned.push(broadcast.createPart());
     while (this.#canGrow && !broadcast.isOver) this.#start([broadcast.createPart()]);
-    if (!broadcast.isOver) this.replayLog.add(broadcast);
+    if (!broadcast.isOver) this.#replayLog.add(broadcast.request);
   }
 
   /** Replaces stuck threads that hold up work, as `replaceWhen` defines it. Returns whether it did. */
   #replaceStuck(): boolean {
     if (!this.#threads.some((thread) => thread.isStuck)) return false;
     const stuck = this.#threads.filter((thread) => thread.isStuck);
-    const { replaceWhen } = this.#settings;
-    const isDue =
-      replaceWhen === 'any' ? this.#hasPendingWork : stuck.length >= this.#size && this.#first !== undefined;
+    const { threads, replaceWhen } = this.#settings;
+    const isDue = replaceWhen === 'any' ? this.#hasPendingWork : stuck.length >= threads && this.#first !== undefined;
     const replaced = stuck.filter((thread) => isDue || thread.isEnding || thread.pinned.some((call) => !call.isOver));
     for (const thread of replaced) {
       thread.isRetired = thread.isReplaced = true;
@@ -419,16 +406,13 @@ export class Scheduler {
     while (used.has(index)) index++;
     let thread: PoolThread;
     try {
-      this.replayLog.requireComplete();
       thread = neutral.runInAsyncScope(() => new PoolThread(this.#settings, index, this.#event, this.#threadListener));
     } catch (cause) {
       for (const task of takeFailed()) task.fail('ERR_CROSSCORE_THREAD_START_FAILED', cause, 'starting a thread');
       return undefined;
     }
-    for (const request of this.replayLog.requests)
-      if (!parts.some((part) => part.request === request))
-        thread.pinned.push(new Replay(request, (cause) => this.#failReplay(thread, cause)));
-    thread.pinned.push(...parts);
+    for (const call of this.#replayLog.firstCalls(parts, (cause) => this.#failReplay(thread, cause)))
+      thread.pinned.push(call);
     this.#threads = [...this.#threads, thread];
     return thread;
   }
@@ -446,9 +430,14 @@ export class Scheduler {
   readonly #threadListener: ThreadListener = {
     onArrival: this.#waiter.wake,
     onChange: () => this.#update(),
-    onCrash: (error) => {
+    onLoss: (error) => {
       this.#loss ??= error;
       if (!this.isClosed) this.#forgetLoss ??= failAtProgramEnd(error);
+      else if (!this.#settleClosed) process.emitWarning(error); // The thread has served a stream after `close`.
+    },
+    onKeptAlive: (kinds) => {
+      if (kinds & ~this.#warnedKinds) warnKeptAlive('pool', this.#settings.closeTimeoutMs, kinds);
+      this.#warnedKinds |= kinds;
     },
     onExit: (thread, unstarted) => {
       this.#threads = this.#threads.filter((other) => other !== thread);
@@ -464,7 +453,7 @@ export class Scheduler {
     const { threads, idleTimeoutMs, replaceAfterMs, closeTimeoutMs } = this.#settings;
     for (const thread of this.#threads) {
       const { isAbandoned } = thread;
-      if (isAbandoned && !this.#hasNoTimeLimit(thread)) thread.graceTimer.start(closeTimeoutMs);
+      if (isAbandoned) thread.graceTimer.start(closeTimeoutMs);
       else thread.graceTimer.reset();
       if (thread.isIdle && !thread.isOnlyStreaming) thread.idleTimer.start(idleTimeoutMs);
       else thread.idleTimer.reset();
@@ -478,35 +467,22 @@ export class Scheduler {
   #endThreads(): void {
     // `close` cannot wait for a stream, because its caller may begin to read only afterwards.
     const awaited = this.#threads.filter((thread) => !thread.isOnlyStreaming);
-    for (const thread of awaited) {
-      if (thread.isIdle) thread.end(this.#drains);
-      if (thread.isEnding && !this.#drains) void thread.limitEnd(this.#onLoss);
-    }
+    for (const thread of awaited) if (thread.isIdle) thread.end(this.isClosed ? CLOSED : COLLECTED);
     if (awaited.length === 0) {
       clearTimeout(this.#closeTimer);
       this.#settleClosed?.();
       this.#settleClosed = undefined;
     } else if (this.isClosed && this.#settings.closeTimeoutMs !== Number.POSITIVE_INFINITY) {
-      if (awaited.some((thread) => this.#hasNoTimeLimit(thread))) return;
       this.#closeTimer ??= setTimeout(() => this.#closeTimedOut(), this.#settings.closeTimeoutMs);
     }
   }
 
-  readonly #onLoss = (error: Error): void => {
-    if (this.#settleClosed) this.#loss ??= error;
-    else process.emitWarning(error);
-  };
-
   #closeTimedOut(): void {
-    const overdue = this.#threads.filter((thread) => (this.#drains ? !thread.isOnlyStreaming : !thread.isIdle));
+    const overdue = this.#threads.filter((thread) => !thread.isIdle);
     const interrupted = overdue.map((thread) => thread.terminate());
     if (interrupted.includes(true))
       process.emitWarning(
         `close() has terminated abandoned items or calls that were still running after ${this.#settings.closeTimeoutMs} ms: raise closeTimeoutMs to let them finish, or call close({ force: true }) to skip the wait.`,
-      );
-    else if (this.#drains)
-      process.emitWarning(
-        `close({ drain: true }) has terminated threads that still had timers or I/O after ${this.#settings.closeTimeoutMs} ms: close their intervals and connections first, or raise closeTimeoutMs.`,
       );
   }
 }

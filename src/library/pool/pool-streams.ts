@@ -9,7 +9,7 @@ export function isStream(entry: Transferable): boolean {
   return typeName(entry).endsWith('Stream');
 }
 
-export function endsOf(stream: Transferable): End[] {
+function endsOf(stream: Transferable): End[] {
   return 'readable' in stream ? [stream.readable as End, stream.writable as End] : [stream as End];
 }
 

@@ -5,25 +5,25 @@ import type { i32, Words } from '../../contract.ts';
 import { allocateWords } from '../memory/blocks.ts';
 import { codedError } from '../memory/errors.ts';
 import { POOL_WORKER } from '../threads/embedded-workers.ts';
+import { EXIT_GRACE_MS, kindsIn, PENDING_IO, unfinishedIo } from '../threads/end-deadline.ts';
 import { nowMs } from '../threads/host.ts';
-import { atProgramEnd } from '../threads/program-end.ts';
+import { atProgramEnd, warnAtOnce } from '../threads/program-end.ts';
 import { entryPoint, startWorker } from '../threads/worker-entry.ts';
 import { type PinnedCall, Replay } from './pool-broadcast.ts';
 import { describe } from './pool-errors.ts';
 import { createLink, Link, MAX_UNANSWERED, MAX_UNANSWERED_BYTES, VOID } from './pool-link.ts';
 import {
   CHUNK,
+  CLOSED,
   DEFINE,
-  DRAINS,
-  DROPS_STREAMS,
   EXIT,
   FAILED,
   HAS_CRASHED,
   HAS_ENDED,
-  IS_LAST,
   IS_WRITING,
   ITEM,
   KIND_BITS,
+  PROGRAM_ENDED,
   type Seat,
   STATUS_WORDS,
   type Task,
@@ -46,16 +46,16 @@ const MIN_BATCHED_LOAD = 16;
 const MAX_BLOCKED_MS = 10;
 /** The callers of so many go on before the next, or the thread would fall asleep for lack of new calls. */
 const MAX_REPLIES_AT_ONCE = 64;
-/** An ending thread has at least this long for its writes, because a short `closeTimeoutMs` is meant for aborted tasks. */
-const MIN_WRITE_TIMEOUT_MS = 5000;
 
 export interface ThreadListener {
   /** A reply was posted, which does not signal the event. */
   readonly onArrival: () => void;
   /** One of its timers has expired, or one of its streams has finished. */
   readonly onChange: () => void;
-  /** It has crashed outside a task, so no call reports the error. */
-  readonly onCrash: (error: Error) => void;
+  /** It has crashed outside a task, or was terminated with pending I/O, so no call reports the error. */
+  readonly onLoss: (error: Error) => void;
+  /** It was terminated because resources of these kinds, and no pending I/O, kept it alive. */
+  readonly onKeptAlive: (kinds: i32) => void;
   /** `unstarted`: the tasks that other threads can run. */
   readonly onExit: (thread: PoolThread, unstarted: Task[]) => void;
 }
@@ -76,10 +76,12 @@ export class PoolThread {
   readonly abandonedTimer: StateTimer;
   readonly graceTimer: StateTimer;
   readonly #streams: OpenStreams;
-  readonly #writeTimeoutMs: number;
+  readonly #listener: ThreadListener;
+  readonly #closeTimeoutMs: number;
   readonly #worker: Worker;
   readonly #link: Link;
   readonly #status = allocateWords(STATUS_WORDS);
+  readonly #keptAliveBy = allocateWords(1);
   /** By the id of a target. */
   readonly #isDefined: boolean[] = [];
   /** The tasks by ticket, from `#oldest` up to `#next`. Other messages and withdrawn tasks leave a gap. */
@@ -111,14 +113,25 @@ export class PoolThread {
     const { port1, port2 } = new MessageChannel();
     const [mine, link] = createLink(event);
     const { value, notes } = settings.workerData;
-    const seat: Seat = { workerData: value, notes, link, port: port2, status: this.#status, pin: settings.pin, index };
+    const seat: Seat = {
+      workerData: value,
+      notes,
+      link,
+      port: port2,
+      status: this.#status,
+      closeTimeoutMs: settings.closeTimeoutMs,
+      keptAliveBy: this.#keptAliveBy,
+      pin: settings.pin,
+      index,
+    };
     const entry = entryPoint('pool/pool-worker', POOL_WORKER);
     this.#worker = startWorker(entry, { ...settings.workerOptions(), workerData: seat, transferList: [port2] });
     this.idleTimer = new StateTimer(listener.onChange);
     this.abandonedTimer = new StateTimer(listener.onChange);
     this.graceTimer = new StateTimer(listener.onChange);
     this.#streams = new OpenStreams(listener.onChange);
-    this.#writeTimeoutMs = Math.max(MIN_WRITE_TIMEOUT_MS, settings.closeTimeoutMs);
+    this.#listener = listener;
+    this.#closeTimeoutMs = settings.closeTimeoutMs;
     this.#link = new Link(mine, port1, listener.onArrival);
     port1.unref(); // after the listeners, which ref it
     let error: unknown;
@@ -128,7 +141,7 @@ export class PoolThread {
     const forget = atProgramEnd(() => this.#endWithProgram());
     this.#worker.on('exit', (code) => {
       forget();
-      listener.onExit(this, this.#exited(code, error, listener.onCrash));
+      listener.onExit(this, this.#exited(code, error));
     });
   }
 
@@ -148,11 +161,6 @@ export class PoolThread {
   /** Whether it may be writing results to the shared memory of a map, also of one that has just been rejected. */
   get isWriting(): boolean {
     return Atomics.load(this.#status, IS_WRITING) !== 0; // [seq-cst] Dekker; pairs with the stores in ChunkRun
-  }
-
-  /** Whether it is abandoned because another part of its task's map or broadcast has failed. */
-  get runsFailedWork(): boolean {
-    return this.#newest?.hasFailed === true;
   }
 
   /** Whether it runs a task whose result nobody waits for. The task may never end. */
@@ -298,21 +306,22 @@ export class PoolThread {
     else this.#worker.unref();
   }
 
-  /** Asks an idle thread to exit once it has finished its writes, or with `drains` also its timers. Its `exit` listeners run. */
-  end(drains: boolean): void {
+  /** Asks an idle thread to exit once its event loop is empty. Of repeated calls, only the first with CLOSED has an effect. */
+  end(ending: i32): void {
     this.isRetired = true;
-    if (this.#isEnding) return;
+    if (this.#hasDeadline || (this.#isEnding && ending !== CLOSED)) return;
     this.#isEnding = true;
-    this.#link.send(EXIT, drains ? DRAINS : 0); // gets no reply; the ring has room for it, as it is small
+    this.#link.send(EXIT, ending); // gets no reply; the ring has room for it, as it is small
+    if (ending === CLOSED) void this.#limitEnd();
   }
 
-  /** Terminates an ending thread if its writes take too long. Fake timers would cut them short, so it uses none. */
-  async limitEnd(onLoss: (error: Error) => void): Promise<void> {
-    if (this.#hasDeadline) return;
+  /** Terminates an ending thread that misses its own deadline. Fake timers would cut its writes short, so it uses none. */
+  async #limitEnd(): Promise<void> {
     this.#hasDeadline = true;
     // pairs with the notifies in pool-worker.ts and #exited
-    if ((await Atomics.waitAsync(this.#status, HAS_ENDED, 0, this.#writeTimeoutMs).value) !== 'timed-out') return;
-    onLoss(this.#unfinishedIo());
+    const outcome = await Atomics.waitAsync(this.#status, HAS_ENDED, 0, this.#closeTimeoutMs + EXIT_GRACE_MS).value;
+    if (outcome !== 'timed-out' || this.#isTerminated) return;
+    if (this.#hasReplied) this.#listener.onLoss(unfinishedIo('pool', this.#closeTimeoutMs));
     this.terminate();
   }
 
@@ -331,27 +340,31 @@ export class PoolThread {
   /** See program-end.ts. A task that still runs has had its `closeTimeoutMs`. */
   #endWithProgram(): () => void {
     if (this.isAbandoned && !this.hasReply && !this.#isTerminated) {
-      const message =
-        'The program has ended while an abandoned item or call of a pool was still running: raise closeTimeoutMs to let it finish.';
-      process.emit('warning', Object.assign(codedError('ERR_CROSSCORE_TIMEOUT', message), { name: 'Warning' })); // `emitWarning` would wait for the next tick
+      warnAtOnce(
+        'ERR_CROSSCORE_TIMEOUT',
+        'The program has ended while an abandoned item or call of a pool was still running: raise closeTimeoutMs to let it finish.',
+      );
     } else if (!this.#isTerminated && !this.#sending && (this.#hasReplied || this.hasReply)) {
-      this.#link.send(EXIT, this.#streams.isEmpty ? IS_LAST : IS_LAST | DROPS_STREAMS);
-      const deadlineMs = nowMs() + this.#writeTimeoutMs;
+      this.#link.send(EXIT, PROGRAM_ENDED);
+      const deadlineMs = nowMs() + this.#closeTimeoutMs + EXIT_GRACE_MS;
       return () => {
         // pairs with the notify in pool-worker.ts
-        if (Atomics.wait(this.#status, HAS_ENDED, 0, deadlineMs - nowMs()) === 'timed-out') throw this.#unfinishedIo();
+        if (Atomics.wait(this.#status, HAS_ENDED, 0, deadlineMs - nowMs()) === 'timed-out')
+          throw unfinishedIo('pool', this.#closeTimeoutMs);
         // plain: the thread has ended
-        if (this.#status[HAS_CRASHED]) throw crashedAfterWork();
+        const loss = this.#status[HAS_CRASHED] ? crashedAfterWork() : this.#checkLateEnd();
+        if (loss) throw loss;
       };
     }
     return () => {};
   }
 
-  #unfinishedIo(): Error {
-    return codedError(
-      'ERR_CROSSCORE_TIMEOUT',
-      `A thread of the pool was terminated because it had not finished its I/O after ${this.#writeTimeoutMs} ms, so writes may be lost. Raise closeTimeoutMs, or call close({ force: true }) to skip the wait.`,
-    );
+  /** For a thread that has ended. Returns an error if its deadline has cut I/O short, and reports what else it had open. */
+  #checkLateEnd(): Error | undefined {
+    const kinds = kindsIn(this.#keptAliveBy);
+    if (kinds & PENDING_IO) return unfinishedIo('pool', this.#closeTimeoutMs);
+    if (kinds !== 0) this.#listener.onKeptAlive(kinds);
+    return undefined;
   }
 
   #taskOf(ticket: i32): Task | undefined {
@@ -421,7 +434,7 @@ export class PoolThread {
   }
 
   /** Fails the task that the thread was running, and returns those for other threads. */
-  #exited(code: number, error: unknown, onCrash: ThreadListener['onCrash']): Task[] {
+  #exited(code: number, error: unknown): Task[] {
     const cause = error ?? codedError('ERR_CROSSCORE_THREAD_ENDED', `its thread ended with exit code ${code}`);
     this.isRetired = true;
     const wasAsked = this.#isEnding;
@@ -432,7 +445,7 @@ export class PoolThread {
     this.graceTimer.reset();
     this.#streams.fail(cause);
     Atomics.store(this.#status, IS_WRITING, 0); // [relaxed] the thread has ended; pairs with the load in isWriting
-    Atomics.store(this.#status, HAS_ENDED, 1); // [relaxed] pairs with the wait in limitEnd
+    Atomics.store(this.#status, HAS_ENDED, 1); // [relaxed] pairs with the wait in #limitEnd
     Atomics.notify(this.#status, HAS_ENDED);
     const unstarted = this.#withdrawWaiting(0);
     // At most one task is left, as the thread replies before it claims the next.
@@ -444,7 +457,9 @@ export class PoolThread {
     if (failed) failed.fail('ERR_CROSSCORE_THREAD_ENDED', cause, item === 0 ? undefined : `item ${item - 1}`);
     else if (!wasAsked || error !== undefined)
       process.emitWarning(`A thread of the pool has ended after its work: ${describe(cause)}`);
-    if (!failed && error !== undefined && this.#hasReplied && !this.#isTerminated) onCrash(crashedAfterWork({ cause }));
+    if (failed || !this.#hasReplied || this.#isTerminated) return unstarted;
+    const loss = error === undefined ? this.#checkLateEnd() : crashedAfterWork({ cause });
+    if (loss) this.#listener.onLoss(loss);
     return unstarted;
   }
 }

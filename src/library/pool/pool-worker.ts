@@ -5,9 +5,9 @@ import workerThreads from 'node:worker_threads';
 import type { i32 } from '../../contract.ts';
 import { typeError } from '../memory/errors.ts';
 import { isThenable } from '../thenable.ts';
+import { exitAfter } from '../threads/end-deadline.ts';
 import { afterExitListeners } from '../threads/exit.ts';
-import { STDOUT, writeOutputDirectly } from '../threads/output.ts';
-import { exitAfterPendingIo } from '../threads/pending-io.ts';
+import { watchForwardedOutput } from '../threads/output.ts';
 import { pinAs } from '../threads/pinning.ts';
 import { markCommunicating } from '../threads/threads.ts';
 import { isTurnDue, takeTurn } from '../waiting/turns.ts';
@@ -17,27 +17,26 @@ import { Link, VOID } from './pool-link.ts';
 import {
   CHUNK,
   type Chunk,
+  COLLECTED,
   DEFINE,
-  DRAINS,
-  DROPS_STREAMS,
   EXIT,
   FAILED,
   type Failure,
   HAS_CRASHED,
   HAS_ENDED,
-  IS_LAST,
   ITEM,
   KIND_BITS,
-  loading,
   PASSED,
+  PROGRAM_ENDED,
+  RETIRED,
   RETURNED,
   RETURNED_ERROR,
   type Seat,
   type Target,
+  taskModules,
   unreadable,
 } from './pool-messages.ts';
 import { applyNotes } from './pool-notes.ts';
-import { endsOf, isStream } from './pool-streams.ts';
 import { type Parcel, Posted, parcelOf, postedFor } from './pool-values.ts';
 import { Waiter } from './pool-waiter.ts';
 
@@ -46,6 +45,7 @@ type Exported = (argument: unknown, index?: number) => unknown;
 type Replying = Promise<void> | undefined;
 
 const { stdout, stderr } = process;
+const stopForwardingOutput = watchForwardedOutput();
 const seat = workerThreads.workerData as Seat;
 applyNotes(seat.workerData, seat.notes);
 // The seat cannot come as a first message instead: a preloaded module that listens to `parentPort` would take it.
@@ -65,10 +65,6 @@ afterExitListeners((code) => {
   Atomics.store(seat.status, HAS_ENDED, 1); // [release] pairs with the waits in PoolThread
   Atomics.notify(seat.status, HAS_ENDED);
 });
-
-/** The streams that tasks have returned. Each is locked while it passes chunks from or to the pool's thread. */
-let returnedStreams: { readonly locked: boolean }[] = [];
-let isExiting = false;
 
 /** Both by the id of the target. Even the second `import()` of a module takes 20 µs. */
 const targets = new Map<i32, Target>();
@@ -115,16 +111,13 @@ function handle(ticket: i32): Replying {
     : load(target).then((loaded) => call(target, loaded, value), replyThrown);
 }
 
-function exit(flags: i32): undefined {
+function exit(ending: i32): undefined {
   seat.port.unref();
-  if (flags & DROPS_STREAMS) returnedStreams = [];
-  if (flags & IS_LAST) {
-    writeOutputDirectly(STDOUT);
+  if (ending === PROGRAM_ENDED) {
+    stopForwardingOutput();
     process.on('uncaughtExceptionMonitor', (error) => console.error(error));
   }
-  if (flags & DRAINS || isExiting) return;
-  isExiting = true;
-  exitAfterPendingIo(() => returnedStreams.some(({ locked }) => locked));
+  if (ending !== COLLECTED) exitAfter(seat.closeTimeoutMs, seat.keptAliveBy, ending === RETIRED);
 }
 
 function call(target: Target, exported: Exported, argument: unknown): Replying {
@@ -172,11 +165,6 @@ function reply(header: i32, parcel: Parcel, failureOf?: (error: unknown) => Fail
 function send(header: i32, parcel: Parcel, failureOf?: (error: unknown) => Failure): void {
   try {
     link.send(header, parcel);
-    if (parcel instanceof Posted && parcel.transfer.some(isStream))
-      returnedStreams = [
-        ...returnedStreams.filter(({ locked }) => locked),
-        ...parcel.transfer.filter(isStream).flatMap(endsOf),
-      ];
   } catch (error) {
     link.send(FAILED, new Posted(failureOf?.(error) ?? { what: undefined, cause: pack(error) }));
   }
@@ -188,15 +176,14 @@ async function flushOutput(): Promise<void> {
 }
 
 async function load({ id, module, name }: Target): Promise<Exported> {
-  loading.module = true;
-  const exports = await import(module).finally(() => {
-    loading.module = false;
-  });
+  taskModules.add(module);
+  const exports = await import(module);
   // The default export of a CommonJS module is its `exports`, where compilers also put `export default`.
   const commonJs = exports.default;
   const isOwn = commonJs !== undefined && commonJs !== null && (name === 'default' || Object.hasOwn(commonJs, name));
-  const exported =
+  const found =
     typeof exports[name] === 'function' ? exports[name] : ((isOwn ? commonJs[name] : undefined) ?? exports[name]);
+  const exported = await found; // A module may export a promise of its function, as for Piscina.
   if (typeof exported !== 'function')
     throw typeError(
       name === 'default'

@@ -1,19 +1,20 @@
 /** Threads that call the functions of a module: once, with each item of a list, or on every thread. */
 import { codedError, rangeError, typeError } from '../memory/errors.ts';
 import { quoted, typeName } from '../memory/quoted.ts';
-import { isPlain, requireOptions } from '../options.ts';
+import { requireOptions } from '../options.ts';
+import { type CloseOptions, isForced } from '../threads/close-options.ts';
 import { requireModuleUrl } from '../threads/module-url.ts';
 import { signalOf } from '../waiting/limits.ts';
 import { isNumericArray, type NumericArray } from './pool-arrays.ts';
 import { Broadcast } from './pool-broadcast.ts';
 import { copyOfItems } from './pool-items.ts';
 import { Job, type MapIntoOptions, type MapOptions } from './pool-job.ts';
-import { loading, type Target } from './pool-messages.ts';
+import { type Target, taskModules } from './pool-messages.ts';
 import { type PoolOptions, type Settings, settingsOf } from './pool-options.ts';
 import { Scheduler } from './pool-scheduler.ts';
 import { parcelOf } from './pool-values.ts';
 
-export type { MapIntoOptions, MapOptions, NumericArray, PoolOptions };
+export type { CloseOptions, MapIntoOptions, MapOptions, NumericArray, PoolOptions };
 
 export interface RunOptions {
   /**
@@ -25,10 +26,11 @@ export interface RunOptions {
 
 export interface BroadcastOptions extends RunOptions {
   /**
-   * Whether each thread that starts later makes the call too, before its first task. By default it does, within the limits of
-   * the replay log. Pass `false` for a call that sets nothing up, or must not be repeated. With `true`, the call does not count toward those limits.
+   * Whether each thread that starts later makes the call too, before its first task. Pass `false` for work that happens once,
+   * and `true` for a set-up that new threads repeat in order. `'latest'` is for a set-up that replaces an earlier one: new
+   * threads repeat only the function's newest call with this value.
    */
-  readonly replay?: boolean | undefined;
+  readonly replay: boolean | 'latest';
 }
 
 /** The names of a module's exported functions that need no more than the arguments `A`, and may return an `R`. */
@@ -47,16 +49,16 @@ type MapperName<M, R = unknown> = NameOf<M, [item: never, index: never], R>;
 type ArgumentOf<F> = F extends (...args: infer A) => unknown ? (A extends [] ? undefined : A[0]) : never;
 type ResultOf<F> = F extends (...args: never[]) => infer R ? Awaited<R> : never;
 /** The argument may be left out if the function needs none. */
-type CallArguments<F, Options> =
+type CallArguments<F> =
   undefined extends ArgumentOf<F>
-    ? [argument?: ArgumentOf<F>, options?: Options]
-    : [argument: ArgumentOf<F>, options?: Options];
+    ? [argument?: ArgumentOf<F>, options?: RunOptions]
+    : [argument: ArgumentOf<F>, options?: RunOptions];
 type AnyModule = Record<string, (argument: unknown) => unknown>;
 
 /** The exported functions of a module, called on the threads of a pool. `M` is the type of the module. */
 export interface PoolModule<M> {
   /** As `run` of the pool: `run('hash', argument, options)`. */
-  run<K extends FunctionName<M>>(name: K, ...rest: CallArguments<M[K], RunOptions>): Promise<ResultOf<M[K]>>;
+  run<K extends FunctionName<M>>(name: K, ...rest: CallArguments<M[K]>): Promise<ResultOf<M[K]>>;
   /** As `map` of the pool with `into`. */
   map<K extends MapperName<M, T[number]>, T extends NumericArray>(
     name: K,
@@ -69,21 +71,12 @@ export interface PoolModule<M> {
     items: Iterable<ArgumentOf<M[K]>>,
     options?: MapOptions,
   ): Promise<ResultOf<M[K]>[]>;
-  /** As `broadcast` of the pool: `broadcast('configure', argument, options)`. */
+  /** As `broadcast` of the pool: `broadcast('configure', argument, { replay: 'latest' })`. */
   broadcast<K extends FunctionName<M>>(
     name: K,
-    ...rest: CallArguments<M[K], BroadcastOptions>
+    argument: ArgumentOf<M[K]>,
+    options: BroadcastOptions,
   ): Promise<ResultOf<M[K]>[]>;
-}
-
-export interface CloseOptions {
-  /** Reject the pending work and terminate all threads now. Their `finally` blocks do not run, so locks stay held. */
-  readonly force?: boolean | undefined;
-  /**
-   * Also wait for each thread's timers and open connections, as for an ordinary `Worker`. A thread that still has some after
-   * `closeTimeoutMs` is terminated with a process warning. Pass it to the first `close`.
-   */
-  readonly drain?: boolean | undefined;
 }
 
 /**
@@ -164,11 +157,11 @@ export class Pool implements AsyncDisposable {
 
   /**
    * Call the default export of `module` once on every thread, and return the results in no particular order. It starts all
-   * `threads`, and each makes this call before any later one. Threads that start later repeat it. The first error rejects it.
+   * `threads`, and each makes this call before any later one. The first error rejects it.
    *
-   * @example await workers.broadcast(dictionary, new URL('./load.js', import.meta.url));
+   * @example await workers.broadcast(dictionary, new URL('./load.js', import.meta.url), { replay: true });
    */
-  broadcast<R>(argument: unknown, module: URL | string, options?: BroadcastOptions): Promise<R[]> {
+  broadcast<R>(argument: unknown, module: URL | string, options: BroadcastOptions): Promise<R[]> {
     return this.#broadcast(module, DEFAULT, argument, options) as Promise<R[]>;
   }
 
@@ -185,25 +178,24 @@ export class Pool implements AsyncDisposable {
     return {
       run: (name: string, argument: unknown, options?: RunOptions) => this.#run(url, name, argument, options),
       map: (name: string, items: Iterable<unknown>, options?: MapOptions) => this.#map(url, name, items, options),
-      broadcast: (name: string, argument: unknown, options?: BroadcastOptions) =>
+      broadcast: (name: string, argument: unknown, options: BroadcastOptions) =>
         this.#broadcast(url, name, argument, options),
     } as PoolModule<M>;
   }
 
   /**
-   * Accept no more work, let the pending calls and maps and their buffered writes finish, and end the threads. Resolves when
-   * all threads have exited, except those that serve a returned stream, which exit after it.
+   * Accept no more work, and let the pending calls and maps finish. Each thread then ends when it has nothing left to do, as
+   * a `Worker` does, or is terminated after `closeTimeoutMs`. Resolves when all threads have exited, except those that serve a
+   * returned stream, which exit after it.
    *
-   * Running items and calls that were aborted get `closeTimeoutMs` to finish, after which their threads are terminated
-   * with a process warning. `close({ force: true })` waits for nothing, and also cuts an earlier `close()` short.
+   * `close({ force: true })` waits for nothing, and also cuts an earlier `close()` short.
    */
   async close(options: CloseOptions = {}): Promise<void> {
-    const { force, drain } = closeOptionsOf(options);
-    if (force)
+    if (isForced(options))
       this.#scheduler.terminate(
         codedError('ERR_CROSSCORE_CLOSED', 'The pool was closed with force before this work had finished.'),
       );
-    await this.#scheduler.close(drain === true);
+    await this.#scheduler.close();
   }
 
   /** Calls `close()`, for `await using`. */
@@ -216,7 +208,7 @@ export class Pool implements AsyncDisposable {
     try {
       const target = this.#targetOf(module, name);
       if (options !== undefined) requireOptions('run', options, 'signal');
-      const signal = this.#requireUsable('run', options?.signal);
+      const signal = this.#requireUsable('run', target, options?.signal);
       if (this.pending >= this.threads + this.#maxQueue) throw queueFull(this.#maxQueue);
       return this.#scheduler.call(target, parcelOf(argument, target), signal);
     } catch (error) {
@@ -241,10 +233,10 @@ export class Pool implements AsyncDisposable {
       throw typeError(`Expected onProgress to be a function, found ${quoted(onProgress)}: pass (done, total) => ….`);
     if (into !== undefined && !isNumericArray(into))
       throw typeError(`Expected into to be a typed array, found ${typeName(into)}: pass new Float64Array(length).`);
-    this.#requireUsable('map', signal);
+    this.#requireUsable('map', target, signal);
     const all = copyOfItems(items, into, target);
     const { length } = all.list;
-    this.#requireUsable('map', signal); // the iterator or a getter may have closed the pool or aborted the signal
+    this.#requireUsable('map', target, signal); // the iterator or a getter may have closed the pool or aborted the signal
     if (into && into.length !== length)
       throw rangeError(`Expected into to have ${length} elements, one for each item, found ${into.length}.`);
     if (length === 0) return into ?? [];
@@ -255,16 +247,17 @@ export class Pool implements AsyncDisposable {
     module: URL | string,
     name: Name,
     argument: unknown,
-    options: BroadcastOptions = {},
+    options: Partial<BroadcastOptions> = {},
   ): Promise<unknown> {
     requireOptions('broadcast', options, 'signal', 'replay');
     const { replay } = options;
-    if (replay !== undefined && typeof replay !== 'boolean')
-      throw typeError(`Expected replay to be a boolean, found ${quoted(replay)}: write { replay: false }.`);
+    if (typeof replay !== 'boolean' && replay !== 'latest')
+      throw typeError(
+        `broadcast() needs the option replay, which says whether threads that start later repeat the call; found ${quoted(replay)}. Pass { replay: false } for work that happens once, { replay: true } for a set-up that new threads repeat in order, or { replay: 'latest' } to repeat only the newest call of this function.`,
+      );
     const target = this.#targetOf(module, name);
-    const signal = this.#requireUsable('broadcast', options.signal);
-    const kept = replay ?? { bytes: this.#scheduler.replayLog.sizeOf(argument) };
-    return await this.#scheduler.run(new Broadcast(target, argument, kept, signal));
+    const signal = this.#requireUsable('broadcast', target, options.signal);
+    return await this.#scheduler.run(new Broadcast(target, argument, replay, signal));
   }
 
   #targetOf(module: URL | string, name: Name): Target {
@@ -288,11 +281,11 @@ export class Pool implements AsyncDisposable {
     return target;
   }
 
-  #requireUsable(call: string, signal: AbortSignal | undefined): AbortSignal | undefined {
-    if (loading.module)
+  #requireUsable(call: string, target: Target, signal: AbortSignal | undefined): AbortSignal | undefined {
+    if (taskModules.has(target.module))
       throw codedError(
         'ERR_CROSSCORE_INVALID_STATE',
-        `${call}() was called while a thread of a pool loads this module: call it only if (isMainThread).`,
+        `A thread of a pool has called ${call}() for the module that it has itself loaded as a task, so each new thread could start more. Make this call only if (isMainThread), or move the nested tasks to another module.`,
       );
     if (this.#scheduler.isClosed)
       throw codedError(
@@ -301,19 +294,6 @@ export class Pool implements AsyncDisposable {
       );
     return signal === undefined ? undefined : signalOf({ signal });
   }
-}
-
-/** `close` may be a listener or a callback, so arguments such as a signal's name or an event are no options. */
-function closeOptionsOf(options: CloseOptions): CloseOptions {
-  const hasOption = options?.force !== undefined || typeof options?.drain === 'boolean';
-  if (typeof options !== 'boolean' && !hasOption && !isPlain(options)) return {};
-  requireOptions('close', options, 'force', 'drain');
-  const { force = false, drain = false } = options;
-  for (const [name, value] of Object.entries({ force, drain }))
-    if (typeof value !== 'boolean')
-      throw typeError(`Expected ${name} to be a boolean, found ${quoted(value)}: write close({ ${name}: true }).`);
-  if (force && drain) throw typeError('Expected either force or drain, found both: leave one out.');
-  return { force, drain };
 }
 
 function queueFull(maxQueue: number): Error {

@@ -190,7 +190,7 @@ export class Barrier extends Shared {
 
   #enter(): Words {
     const full = (taken: readonly number[]): string =>
-      `The barrier is for ${this.threads} threads, and ${taken.join(', ')} already use it. Create it for more threads.`;
+      `The barrier is for ${this.threads} threads, and ${taken.join(', ')} already use it. If threads take turns at it, each must call leave() after its last wait. If all of them are to meet, create it for more threads.`;
     this.#seat = holdsOf(this.seats[PARTIES], this.seat(PARTIES, full));
     this.#seatAt = this.#seat.byteOffset;
     return this.#seat;

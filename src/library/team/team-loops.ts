@@ -201,7 +201,15 @@ export class TeamLoops {
     return this.#resultOf(loop, reduction);
   }
 
-  async close(): Promise<void> {
+  async close(isForced: boolean): Promise<void> {
+    if (isForced) {
+      this.#ending = codedError(
+        'ERR_CROSSCORE_CLOSED',
+        'The team was closed with force before this loop had finished.',
+      );
+      // It is deferred, because a blocking loop whose function has called `close` would wait forever for dead threads.
+      void Promise.resolve().then(() => this.#threads.terminate());
+    }
     this.#closing ??= this.#queue.then(() => {
       this.#forgetProgramEnd();
       this.#announceEnd();
@@ -302,7 +310,7 @@ export class TeamLoops {
     const errors = [...own, ...this.#threads.takeReports(this.#takeValues())];
     // Threads time out because they wait for one that has failed, so its error goes first.
     const [first] = [...errors.filter((error) => !isTimeout(error)), ...errors];
-    this.#ending = this.#threads.takeEnding();
+    this.#ending ??= this.#threads.takeEnding();
     throw this.#ending ?? first;
   }
 

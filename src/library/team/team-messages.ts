@@ -1,5 +1,6 @@
 /** What a team's caller and its threads send each other. */
 import type { MessagePort, ResourceLimits } from 'node:worker_threads';
+import type { Words } from '../../contract.ts';
 import type { Packed } from '../pool/pool-errors.ts';
 import type { Notes } from '../pool/pool-notes.ts';
 import type { Pinning } from '../threads/pinning.ts';
@@ -14,6 +15,9 @@ export interface Start {
   readonly module: string;
   readonly memory: TeamMemory;
   readonly pin: Pinning | undefined;
+  /** For `exitAfter`. All members share the word. */
+  readonly closeTimeoutMs: number;
+  readonly keptAliveBy: Words;
   /** To the caller. It carries `DataUpdate`s to a member, its `Report`s back, and a supervisor's `Ending`s. */
   readonly port: MessagePort;
 }
@@ -35,7 +39,7 @@ export interface DataUpdate {
   readonly copy: Pick<DataCopy, 'value' | 'newBytes'> | undefined;
 }
 
-/** It takes the place of an update: the member is to finish its writes and exit. */
+/** It takes the place of an update: the member is to exit once its event loop is empty. */
 export const END = 'end';
 
 /** What a function has returned for a block of `collect`, or has thrown. */

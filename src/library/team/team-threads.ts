@@ -1,29 +1,36 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, type Worker } from 'node:worker_threads';
-import type { Words } from '../../contract.ts';
-import { codedError, type ErrorCode } from '../memory/errors.ts';
+import { allocateWords } from '../memory/blocks.ts';
+import type { ErrorCode } from '../memory/errors.ts';
 import { failure, pack, unpack } from '../pool/pool-errors.ts';
 import { applyNotes } from '../pool/pool-notes.ts';
 import { TEAM_WORKER } from '../threads/embedded-workers.ts';
+import { EXIT_GRACE_MS, kindsIn, PENDING_IO, unfinishedIo, warnKeptAlive } from '../threads/end-deadline.ts';
 import { entryPoint, startWorker } from '../threads/worker-entry.ts';
+import { markEnded } from './fork-join.ts';
+import type { TeamMemory } from './loop.ts';
 import { type DataUpdate, END, type Ending, type Report, type Started, type SupervisorStart } from './team-messages.ts';
 
-/** It is long, because a member's writes begin only at its end: its event loop has not turned before. */
-const WRITE_TIMEOUT_MS = 30_000;
+type Settings = Pick<SupervisorStart, 'module' | 'memory' | 'pin' | 'resourceLimits' | 'closeTimeoutMs'>;
 
 export class TeamThreads {
   readonly supervisor: Worker;
   readonly #endings: MessagePort;
-  readonly #hasEnded: Words;
+  readonly #memory: TeamMemory;
   readonly #members: readonly MessagePort[];
+  readonly #closeTimeoutMs: number;
+  readonly #keptAliveBy = allocateWords(1);
+  #isTerminated = false;
 
-  constructor(threads: number, start: Pick<SupervisorStart, 'module' | 'memory' | 'pin' | 'resourceLimits'>) {
+  constructor(threads: number, start: Settings) {
     const entry = entryPoint('team/team-worker', TEAM_WORKER);
     const { port1, port2: port } = new MessageChannel();
     const channels = Array.from({ length: threads }, () => new MessageChannel());
     const memberPorts = channels.map(({ port2 }) => port2);
-    const workerData: SupervisorStart = { ...start, entry: entry.href, port, memberPorts };
+    const keptAliveBy = this.#keptAliveBy;
+    const workerData: SupervisorStart = { ...start, keptAliveBy, entry: entry.href, port, memberPorts };
     this.supervisor = startWorker(entry, { workerData, transferList: [port, ...memberPorts] });
-    this.#hasEnded = start.memory.hasEnded;
+    this.#memory = start.memory;
+    this.#closeTimeoutMs = start.closeTimeoutMs;
     this.#endings = port1;
     this.#members = channels.map(({ port1 }) => port1);
   }
@@ -54,18 +61,29 @@ export class TeamThreads {
 
   /** After `postEnd`, it blocks until the members have exited. It throws if one of them has not finished its writes. */
   waitForEnd(): void {
-    this.#requireCleanEnd(Atomics.wait(this.#hasEnded, 0, 0, WRITE_TIMEOUT_MS)); // pairs with the supervisor's notify
+    // pairs with the supervisor's notify
+    this.#requireCleanEnd(Atomics.wait(this.#memory.hasEnded, 0, 0, this.#closeTimeoutMs + EXIT_GRACE_MS));
   }
 
   /** As `waitForEnd`, and then ends the supervisor. */
   async waitForEndAsync(): Promise<void> {
     this.supervisor.ref(); // a waitAsync keeps no process alive
     try {
-      // pairs with the supervisor's notify
-      this.#requireCleanEnd(await Atomics.waitAsync(this.#hasEnded, 0, 0, WRITE_TIMEOUT_MS).value);
+      // pairs with the notifies of the supervisor and of `terminate`
+      const end = Atomics.waitAsync(this.#memory.hasEnded, 0, 0, this.#closeTimeoutMs + EXIT_GRACE_MS);
+      this.#requireCleanEnd(await end.value);
     } finally {
       await this.supervisor.terminate();
     }
+  }
+
+  /** Ends all threads now, and then announces their end in the supervisor's place. */
+  async terminate(): Promise<void> {
+    this.#isTerminated = true;
+    await this.supervisor.terminate(); // Node.js terminates its workers first.
+    for (const member of this.#members.keys()) markEnded(this.#memory.control, member);
+    Atomics.store(this.#memory.hasEnded, 0, 1); // [relaxed] pairs with the wait in waitForEndAsync
+    Atomics.notify(this.#memory.hasEnded, 0);
   }
 
   /** Takes what the members have reported in the last loop: stores their results in `values`, and returns their errors. */
@@ -86,11 +104,10 @@ export class TeamThreads {
   }
 
   #requireCleanEnd(outcome: string): void {
-    if (outcome === 'timed-out')
-      throw codedError(
-        'ERR_CROSSCORE_TIMEOUT',
-        `A thread of the team was terminated because it had not finished its I/O after ${WRITE_TIMEOUT_MS} ms, so writes may be lost. Use synchronous I/O in loops.`,
-      );
+    if (this.#isTerminated) return;
+    const kinds = outcome === 'timed-out' ? PENDING_IO : kindsIn(this.#keptAliveBy);
+    if (kinds & PENDING_IO) throw unfinishedIo('team', this.#closeTimeoutMs);
+    if (kinds !== 0) warnKeptAlive('team', this.#closeTimeoutMs, kinds);
     for (let received = receiveMessageOnPort(this.#endings); received; received = receiveMessageOnPort(this.#endings))
       if (received.message.cause) throw errorOf('ERR_CROSSCORE_THREAD_ENDED', 'a thread of the team', received.message);
   }

@@ -6,8 +6,8 @@
 import { parentPort, receiveMessageOnPort, setEnvironmentData, workerData } from 'node:worker_threads';
 import { type Packed, pack } from '../pool/pool-errors.ts';
 import { notesOn } from '../pool/pool-notes.ts';
+import { exitAfter } from '../threads/end-deadline.ts';
 import { STDOUT, writeOutputDirectly } from '../threads/output.ts';
-import { exitAfterPendingIo } from '../threads/pending-io.ts';
 import { pinAs } from '../threads/pinning.ts';
 import { markCommunicating } from '../threads/threads.ts';
 import { startWorker } from '../threads/worker-entry.ts';
@@ -47,9 +47,9 @@ async function supervise(start: SupervisorStart): Promise<void> {
 }
 
 function startMember(start: SupervisorStart, self: number): Promise<Started> {
-  const { module, memory, pin, entry, resourceLimits } = start;
+  const { module, memory, pin, closeTimeoutMs, keptAliveBy, entry, resourceLimits } = start;
   const port = start.memberPorts[self];
-  const workerData: MemberStart = { module, memory, pin, port, self };
+  const workerData: MemberStart = { module, memory, pin, closeTimeoutMs, keptAliveBy, port, self };
   const worker = startWorker(new URL(entry), { workerData, transferList: [port], resourceLimits });
   let cause: Packed | undefined;
   return new Promise((resolve) => {
@@ -71,7 +71,7 @@ function startMember(start: SupervisorStart, self: number): Promise<Started> {
   });
 }
 
-async function load({ module, memory, pin, port, self }: MemberStart): Promise<void> {
+async function load({ module, memory, pin, closeTimeoutMs, keptAliveBy, port, self }: MemberStart): Promise<void> {
   writeOutputDirectly(STDOUT);
   markCommunicating(); // through the team's data
   if (pin) await pinAs(pin, self, 'team');
@@ -106,6 +106,6 @@ async function load({ module, memory, pin, port, self }: MemberStart): Promise<v
     waitWatcher.current = stalls;
     while (!isEnding) member.serve();
     waitWatcher.current = undefined;
-    exitAfterPendingIo();
+    exitAfter(closeTimeoutMs, keptAliveBy);
   });
 }

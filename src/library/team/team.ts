@@ -3,7 +3,9 @@ import { getEnvironmentData, type ResourceLimits } from 'node:worker_threads';
 import { codedError, typeError } from '../memory/errors.ts';
 import { requireWhole } from '../memory/whole-number.ts';
 import { requireOptions } from '../options.ts';
-import { requireResourceLimits } from '../pool/pool-options.ts';
+import { requireLimit, requireResourceLimits } from '../pool/pool-options.ts';
+import { MAX_TIMEOUT_MS } from '../pool/pool-timer.ts';
+import { type CloseOptions, isForced } from '../threads/close-options.ts';
 import { requireModuleUrl } from '../threads/module-url.ts';
 import { availableCpus, type Pinning, pinAs, pinningOf } from '../threads/pinning.ts';
 import { signalOf } from '../waiting/limits.ts';
@@ -33,6 +35,11 @@ export interface TeamOptions<Data = unknown> {
   readonly pin?: Pinning | undefined;
   /** The heap and stack limits of each thread but the caller, as for a `Worker`. */
   readonly resourceLimits?: ResourceLimits | undefined;
+  /**
+   * How long `close()` and the end of the program wait for a thread's timers, connections and writes, before they terminate
+   * the thread. It is longer than a pool's, because a thread's asynchronous writes begin only then. Default: 30,000.
+   */
+  readonly closeTimeoutMs?: number | undefined;
 }
 
 type BodyOf<Data, Result> = (from: number, to: number, data: Data, ...args: never[]) => Result;
@@ -79,7 +86,7 @@ type DataOf<M> = {
  * threads.for('relax', rows, dt); // export function relax(from, to, { grid, next }, dt) { … }
  */
 export async function team<M = AnyLoops>(module: URL | string, options: TeamOptions<DataOf<M>> = {}): Promise<Team<M>> {
-  requireOptions('team', options, 'data', 'threads', 'pin', 'resourceLimits');
+  requireOptions('team', options, 'data', 'threads', 'pin', 'resourceLimits', 'closeTimeoutMs');
   const url = String(module);
   requireModuleUrl(module);
   if (nesting.isInLoop) throw nestedLoop();
@@ -89,13 +96,14 @@ export async function team<M = AnyLoops>(module: URL | string, options: TeamOpti
       'A thread of a team cannot start a team. Put the functions in a module of their own.',
     );
   const pin = pinningOf(options.pin);
-  const { threads: size = pin?.cpus.length ?? availableCpus(), resourceLimits } = options;
+  const { threads: size = pin?.cpus.length ?? availableCpus(), resourceLimits, closeTimeoutMs = 30_000 } = options;
   requireWhole('threads', size, 1, 1024);
+  requireLimit('closeTimeoutMs', closeTimeoutMs, 0, MAX_TIMEOUT_MS);
   if (resourceLimits !== undefined) requireResourceLimits(resourceLimits);
   const data = copyOf(options.data);
 
   const memory = createTeamMemory(size);
-  const threads = new TeamThreads(size, { module: url, memory, pin, resourceLimits });
+  const threads = new TeamThreads(size, { module: url, memory, pin, resourceLimits, closeTimeoutMs });
   try {
     const names = await threads.started();
     threads.supervisor.unref();
@@ -112,8 +120,8 @@ export async function team<M = AnyLoops>(module: URL | string, options: TeamOpti
 
 const SUM: Reduction = { combine: (a, b) => a + b, initial: 0 };
 
-async function closeTeam(loops: TeamLoops, unpin: (() => void) | undefined): Promise<void> {
-  await loops.close().finally(unpin);
+async function closeTeam(loops: TeamLoops, unpin: (() => void) | undefined, options: CloseOptions = {}): Promise<void> {
+  await loops.close(isForced(options)).finally(unpin);
 }
 
 const dropped = /* @__PURE__ */ new FinalizationRegistry<() => Promise<void>>((close) =>
@@ -124,7 +132,7 @@ export class Team<M = AnyLoops> implements AsyncDisposable {
   /** How many threads work on a loop. */
   readonly threads: number;
   readonly #loops: TeamLoops;
-  readonly #close: () => Promise<void>;
+  readonly #close: (options?: CloseOptions) => Promise<void>;
 
   constructor(threads: number, loops: TeamLoops, unpin: (() => void) | undefined) {
     this.threads = threads;
@@ -232,9 +240,12 @@ export class Team<M = AnyLoops> implements AsyncDisposable {
     this.#loops.setData(data);
   }
 
-  /** Let the pending async loops and the threads' buffered writes finish, and end the threads. Garbage collection ends them too. */
-  close(): Promise<void> {
-    return this.#close();
+  /**
+   * Let the pending async loops finish. Each thread then ends when it has nothing left to do, as a `Worker` does, or is
+   * terminated after `closeTimeoutMs`. Garbage collection closes a team too. The options are those of a pool's `close`.
+   */
+  close(options?: CloseOptions): Promise<void> {
+    return this.#close(options);
   }
 
   /** Calls `close()`, for `await using`. */

@@ -1,9 +1,10 @@
 /**
- * Lets the threads of pools and teams finish their writes when this thread has run out of work. Node.js would terminate them.
+ * Lets the threads of pools and teams finish their background work when this thread has run out of work. Node.js would terminate them.
  *
  * It blocks in an `exit` listener, because a `beforeExit` listener of the program may still use them. A program that
  * calls `process.exit()` or crashes waits for nothing, as with an ordinary worker.
  */
+import { codedWarning } from '../memory/errors.ts';
 
 /** Asks threads to end, and returns a function that blocks until they have. That function throws if writes were lost. */
 type Finisher = () => () => void;
@@ -26,6 +27,11 @@ export function failAtProgramEnd(error: Error): () => void {
   return atProgramEnd(() => () => {
     throw error;
   });
+}
+
+/** `process.emitWarning` waits for the next tick, which never comes in an `exit` listener or before `process.exit()`. */
+export function warnAtOnce(code: string, message: string): void {
+  process.emit('warning', codedWarning(code, message));
 }
 
 function listenForExit(): void {

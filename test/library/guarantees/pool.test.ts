@@ -59,7 +59,7 @@ describe('a pool of one thread', () => {
     const value = new Set<number>();
     const waiting = [calls.run('noteLater', value)];
     for (const item of [1, 2]) waiting.push(calls.run('note', value.add(item)));
-    const broadcast = calls.broadcast('note', value.add(3));
+    const broadcast = calls.broadcast('note', value.add(3), { replay: false });
     value.clear();
     release();
     await Promise.all([...waiting, broadcast]);
@@ -88,7 +88,7 @@ describe('a pool of one thread', () => {
 
   test('copies the argument of a broadcast even if it is marked, and rejects the broadcast with its error', async () => {
     const bytes = new ArrayBuffer(8);
-    await expect(calls.broadcast('fail', transfer(bytes, [bytes]))).rejects.toThrow('failed');
+    await expect(calls.broadcast('fail', transfer(bytes, [bytes]), { replay: false })).rejects.toThrow('failed');
     expect(bytes.byteLength).toBe(8);
   });
 
@@ -142,17 +142,17 @@ describe('with fake timers', () => {
 
   test('a broadcast starts all threads, and a call does not stay behind a running one', async () => {
     const created = poolForTest({ threads: 2 });
-    expect(new Set(await created.calls.broadcast('thread')).size).toBe(2);
+    expect(new Set(await created.calls.broadcast('thread', undefined, { replay: false })).size).toBe(2);
     const [, second] = [await hold(created), await hold(created)];
     const waiting = Promise.all([created.calls.run('thread'), created.calls.run('thread')]);
     second.release();
     expect(new Set(await waiting).size).toBe(1);
   });
 
-  test('a new thread replays the broadcasts that do not opt out, and takes the calls of one that has ended', async () => {
+  test('a new thread replays the broadcasts that ask for it, and takes the calls of one that has ended', async () => {
     const { calls } = poolForTest({ threads: 1, idleTimeoutMs: 1000 });
     await calls.broadcast('note', 'once', { replay: false });
-    await calls.broadcast('note', 'always');
+    await calls.broadcast('note', 'always', { replay: true });
     const [exit, log] = [calls.run('exit'), calls.run('takeLog')];
     await expect(exit).rejects.toMatchObject({ code: 'ERR_CROSSCORE_THREAD_ENDED' });
     expect(await log).toEqual(['always']);
@@ -202,11 +202,11 @@ describe('with fake timers', () => {
     await waiting;
   });
 
-  test('close() finishes the pending calls, and with drain also their timers', async () => {
+  test('close() finishes the pending calls, and their timers', async () => {
     const { workers, calls } = poolForTest({ threads: 1 });
     const word = new Int32Array(new SharedArrayBuffer(4));
     const pending = Promise.all([calls.run('thread'), calls.run('thread'), calls.run('setLater', word)]);
-    const closed = workers.close({ drain: true });
+    const closed = workers.close();
     vi.advanceTimersByTime(60_000);
     await Promise.all([pending, closed]);
     expect(Atomics.load(word, 0)).toBe(1); // [relaxed] pairs with the store in setLater()

@@ -27,7 +27,7 @@ export default async function work(item: Item, index: number): Promise<unknown> 
   if ('sleepsMs' in item) return sleep(item.sleepsMs, index);
   if ('squares' in item) {
     await using inner = pool({ threads: 2 });
-    return inner.map(item.squares, import.meta.url);
+    return inner.map(item.squares, 'data:text/javascript,export default (n) => n * n');
   }
   item.begun?.fill(1);
   while (Atomics.load(item.spinsUntil, 0) === 0); // [relaxed] pairs with the test's store

@@ -39,7 +39,7 @@ export async function startUp({ url, isAsync, variant: { method, threads } }: St
   if (method === 'pool') {
     const { pool }: typeof import('../../../library/index.ts') = await import(LIBRARY);
     const workers = pool({ threads });
-    await workers.broadcast(url, IMPORTER);
+    await workers.broadcast(url, IMPORTER, { replay: true });
     const ms = nowMs() - startMs;
     await workers.close({ force: true });
     return ms;

@@ -33,7 +33,7 @@ export const METHODS: Readonly<Record<Method, (work: Work, threads: number) => M
         if (!isNumeric) return module.map(exportName, items, { chunk });
         return module.map(exportName, items, { chunk, into: new Float64Array(items.length) });
       },
-      load: () => workers.broadcast(url, IMPORTER),
+      load: () => workers.broadcast(url, IMPORTER, { replay: true }),
       close: () => workers.close({ force: true }),
     };
   },

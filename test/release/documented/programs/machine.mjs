@@ -43,7 +43,7 @@ await threads.close();
 assert.equal(availableParallelism(), before);
 
 const workers = pool({ pin });
-if (showsPins) assert.deepEqual(await workers.broadcast(0, countCpus), [1, 1]);
+if (showsPins) assert.deepEqual(await workers.broadcast(0, countCpus, { replay: false }), [1, 1]);
 await workers.close();
 
 /** @type {import('crosscore/machine').NumaNode | undefined} */

@@ -33,7 +33,7 @@ if (isMainThread) {
   const url = new URL(import.meta.url);
   const workers = pool({ threads: 2, closeTimeoutMs: 1000 });
   assert.equal(await workers.run(4, url), 4);
-  assert.deepEqual(await workers.broadcast(5, url), [5, 5]);
+  assert.deepEqual(await workers.broadcast(5, url, { replay: false }), [5, 5]);
   /** @type {import('crosscore').RunOptions} */
   const aborted = { signal: AbortSignal.abort() };
   await assert.rejects(workers.run(4, url, aborted), { name: 'AbortError' });

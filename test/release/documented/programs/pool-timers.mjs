@@ -1,4 +1,4 @@
-/** `close({ drain: true })` lets a thread finish its timers. */
+/** `close()` lets a thread finish its timers. */
 import assert from 'node:assert/strict';
 import { pool } from 'crosscore';
 
@@ -7,6 +7,6 @@ const flag = new Int32Array(new SharedArrayBuffer(4));
 const workers = pool({ threads: 1 });
 await workers.run(flag, `data:text/javascript,${encodeURIComponent(source)}`);
 /** @type {import('crosscore').CloseOptions} */
-const options = { drain: true };
+const options = { force: false };
 await workers.close(options);
 assert.equal(Atomics.load(flag, 0), 1);
