@@ -3,7 +3,10 @@ import { describe, expect, test } from 'vitest';
 import combining from '../../src/atomics/counters/combining.ts';
 import fetchAdd from '../../src/atomics/counters/fetch-add.ts';
 import perThread from '../../src/atomics/counters/per-thread.ts';
+import striped from '../../src/atomics/counters/striped.ts';
 import { type Counter, counter } from '../../src/library/index.ts';
+import { ADDERS } from '../../src/library/synchronizers/counter-totals.ts';
+import { SEAT_WORDS } from '../../src/library/threads/seat-layout.ts';
 import ticket from '../../src/locks/ticket.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 import { inWorker, start } from './in-worker.ts';
@@ -21,11 +24,23 @@ test('no addition is lost, with any algorithm', async () => {
   expect(counters.map(({ value }) => value)).toEqual([-1000, -1000, -1000]);
 });
 
-test('a read skips the shards that no thread has used, and the words stay those of the algorithm', () => {
-  const count = counter({ threads: 8 });
+test.for([perThread, striped])('a read of $name skips the shards that no thread has used', (algorithm) => {
+  const count = counter({ threads: 8, algorithm: algorithm.name });
   count.add(5);
-  perThread.add(count.words, 7, 100);
-  expect([count.value, perThread.read(count.words)]).toEqual([5, 105]);
+  algorithm.add(count.words, 7, 100);
+  expect([count.value, algorithm.read(count.words)]).toEqual([5, 105]);
+});
+
+test.for([3, 64, 70])('a read of striped has the additions from each of %i seats', (threads) => {
+  const count = counter({ threads, algorithm: 'striped' });
+  const seats = count.seats[ADDERS];
+  for (let seat = 0; seat < threads; seat++) {
+    count.add(seat + 1);
+    expect(count.value).toBe(((seat + 1) * (seat + 2)) / 2);
+    count.leave();
+    // The seat now seems to belong to a thread that is running, so the next addition takes another.
+    seats[seat * SEAT_WORDS] = 1_000_000 + seat;
+  }
 });
 
 test('a loop that only adds stays visible once it is optimized, and its sum outlasts its thread', async () => {

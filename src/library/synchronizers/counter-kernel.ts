@@ -1,9 +1,9 @@
 /**
  * Reads a counter whose total fits in 32 bits. In the kernel dialect.
  *
- * A `per-thread` counter is read without the shards that no thread has used. A thread takes a seat before it adds to the shard
- * with the same number. Unused seats come last, and a seat never becomes unused again (seats.ts). So a reader that has
- * synchronized with an addition also sees its seat and all before it as used.
+ * A `per-thread` or `striped` counter is read without the shards that no thread has used. A thread takes a seat before it adds
+ * to the shard with the same number, modulo the number of shards. Unused seats come last, and a seat never becomes unused again
+ * (seats.ts). So a reader that has synchronized with an addition also sees its seat and all before it as used.
  */
 import type { i32, Words } from '../../contract.ts';
 import { SEAT_WORDS, UNUSED } from '../threads/seat-layout.ts';
@@ -36,6 +36,16 @@ export function sumUsedShards(shards: Words, seats: Words, strideWords: i32, thr
     const hasOverflowed = count < 0 ? next > sum : next < sum;
     if (hasOverflowed || isWide(shards, (shard + SHARD_CHECKPOINTS) | 0)) return UNKNOWN;
     sum = next;
+  }
+  return sum;
+}
+
+/** Returns the count modulo 2³². @param count - the number of stripes, or of seats if that is smaller. */
+export function sumUsedStripes(stripes: Words, seats: Words, strideWords: i32, count: i32): i32 {
+  let sum: i32 = 0;
+  // Ends at the first unused seat. Its stripe and all later ones were still 0 when that seat was loaded.
+  for (let seat: i32 = 0; seat < count && isUsed(seats, seat); seat++) {
+    sum = (sum + Atomics.load(stripes, Math.imul(seat, strideWords))) | 0; // [seq-cst] pairs with the add in striped.ts
   }
   return sum;
 }

@@ -1,5 +1,6 @@
 /** The two ways in which a counter keeps an exact total with an algorithm that counts modulo 2³². */
 import perThread from '../../atomics/counters/per-thread.ts';
+import striped from '../../atomics/counters/striped.ts';
 import type { CounterSpec, i32, Words } from '../../contract.ts';
 import { type Algorithm, type Calls, callsOf, compiled } from '../algorithm.ts';
 import { COUNTER_KERNEL } from '../compiled.ts';
@@ -7,7 +8,7 @@ import { OWN } from '../control.ts';
 import type { SharedData } from '../shared.ts';
 import { SEAT_WORDS } from '../threads/seat-layout.ts';
 import { Checkpoints, checkpointWords, MAX_DRIFT } from './checkpoints.ts';
-import { isUsed, isWide, SHARD_CHECKPOINTS, sumUsedShards, UNKNOWN, WIDE } from './counter-kernel.ts';
+import { isUsed, isWide, SHARD_CHECKPOINTS, sumUsedShards, sumUsedStripes, UNKNOWN, WIDE } from './counter-kernel.ts';
 
 /** The role of the threads that add. */
 export const ADDERS = 1;
@@ -31,7 +32,7 @@ export interface Total {
  * The words of the algorithm `per-thread`, with faster calls than its own: one shard for each seat of ADDERS. Each shard has
  * checkpoints of its own in the rest of its cache line, so threads never contend.
  */
-export class Shards implements Total {
+class Shards implements Total {
   // `declare`: V8 treats a field as constant only if it is written once.
   declare private readonly words: Words;
   declare private readonly seats: Words;
@@ -114,7 +115,7 @@ export function sharedCountWords(threads: i32): i32 {
  * Any other algorithm, with checkpoints in the control block. After each checkpoint that it takes, a thread may move the count
  * by its share of MAX_DRIFT.
  */
-export class SharedCount implements Total {
+class SharedCount implements Total {
   // `declare`: as in Shards.
   declare private readonly wordsAt: number;
   declare private readonly control: Words;
@@ -134,7 +135,7 @@ export class SharedCount implements Total {
     this.control = data.control;
     this.calls = callsOf(algorithm, data, 'add', 'read');
     this.isCompiled = data.memory !== undefined;
-    this.#checkpoints = new Checkpoints(data.control.subarray(OWN), threads, () => this.calls.read(this.wordsAt));
+    this.#checkpoints = new Checkpoints(data.control.subarray(OWN), threads, () => this.readCount());
     this.#share = Math.floor(MAX_DRIFT / threads) | 0;
     this.#isBlocking = algorithm.spec.progress === 'blocking';
     this.#bypassAt = OWN + checkpointWords(threads);
@@ -175,7 +176,7 @@ export class SharedCount implements Total {
   }
 
   readNarrow(): i32 {
-    const count = this.calls.read(this.wordsAt);
+    const count = this.readCount();
     // plain, beside a kernel, whose load it would double: that load has acquired any store of WIDE that preceded the count
     const hasWidened = this.isCompiled ? this.control[OWN + WIDE] !== 0 : isWide(this.control, OWN);
     return hasWidened ? UNKNOWN : count;
@@ -184,4 +185,41 @@ export class SharedCount implements Total {
   read(): bigint {
     return this.#checkpoints.total();
   }
+
+  protected readCount(): i32 {
+    return this.calls.read(this.wordsAt);
+  }
+}
+
+/** The algorithm `striped`, read without the stripes that no thread has used. By default it has 64, however few threads add. */
+class Stripes extends SharedCount {
+  // `declare`: as in Shards.
+  declare private readonly stripesAt: number;
+  declare private readonly seatsAt: number;
+  declare private readonly strideWords: i32;
+  declare private readonly count: i32;
+  declare private readonly reads: Calls<'sumUsedStripes'>;
+
+  constructor(data: SharedData, algorithm: Algorithm<CounterSpec>) {
+    super(data, algorithm);
+    const { CELLS, MASK, STRIDE_BYTES } = striped.layout;
+    const stripes = data.words.subarray(CELLS);
+    const seats = data.seats[ADDERS];
+    this.stripesAt = stripes.byteOffset;
+    this.seatsAt = seats.byteOffset;
+    this.strideWords = data.words[STRIDE_BYTES] >> 2; // plain: constant after init
+    this.count = Math.min(data.words[MASK] + 1, seats.length / SEAT_WORDS); // plain: constant after init
+    this.reads = compiled(COUNTER_KERNEL, data.memory) ?? {
+      sumUsedStripes: (_, __, strideWords, count) => sumUsedStripes(stripes, seats, strideWords, count),
+    };
+  }
+
+  protected override readCount(): i32 {
+    return this.reads.sumUsedStripes(this.stripesAt, this.seatsAt, this.strideWords, this.count);
+  }
+}
+
+export function createTotal(data: SharedData, algorithm: Algorithm<CounterSpec>): Total {
+  if (algorithm.spec === perThread) return new Shards(data);
+  return algorithm.spec === striped ? new Stripes(data, algorithm) : new SharedCount(data, algorithm);
 }

@@ -11,7 +11,7 @@ import { requireOptions } from '../options.ts';
 import { createData, Shared, type SharedData } from '../shared.ts';
 import type { Departure } from '../threads/seats.ts';
 import { UNKNOWN } from './counter-kernel.ts';
-import { ADDERS, Shards, SharedCount, sharedCountWords, type Total } from './counter-totals.ts';
+import { ADDERS, createTotal, sharedCountWords, type Total } from './counter-totals.ts';
 
 const MAX_EXACT = 2 ** 53;
 
@@ -56,7 +56,7 @@ function counterOf(asked: string | CounterSpec): Algorithm<CounterSpec> {
 export class Counter extends Shared<CounterSpec> {
   /** How many threads may add. */
   readonly threads: number;
-  readonly #total: Total = this.chosen.spec === perThread ? new Shards(this) : new SharedCount(this, this.chosen);
+  readonly #total: Total = createTotal(this, this.chosen);
   #hasSeat = false;
 
   constructor(data: CounterData, algorithm: string | CounterSpec = data.algorithm) {
