@@ -1,4 +1,5 @@
 import {
+  type Cell,
   COST,
   counted,
   type Figure,
@@ -13,6 +14,7 @@ import {
 } from '../../src/lab.ts';
 import { hasBuiltInCosts } from '../../src/results/caveats/model-error.ts';
 import { undecidedPredicate } from '../../src/results/text/undecided.ts';
+import { MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
 import { DISTANCE_FINDINGS, inverseOf, timeAt } from './distance-findings.ts';
 import { DISTANCE, FAR, NEAR } from './distance-table.ts';
 import { BANDWIDTH, isLocal, memoryRows } from './memories.ts';
@@ -80,6 +82,7 @@ export const overview: OverviewSpec = {
       absent: (aware, queue) =>
         `With threads on two nodes, ${aware.subject} is not clearly faster than ${queue.subject}`,
       cause: 'It gives up FIFO order, and keeps the lock on one node for several acquisitions.',
+      explains: gainsMoreOnTwoNodes,
     },
   ],
 };
@@ -116,6 +119,18 @@ function localBandwidth({ figure, direction, undecided, of }: Verdict): Statemen
     sentence: `${local} is ${comparison} reading remote memory`,
     cause: 'Remote reads must also pass through the interconnect.',
   };
+}
+
+/** A lock that is as far ahead on one node does not owe its lead to staying on a node. */
+function gainsMoreOnTwoNodes(queue: Cell, aware: Cell, found: Findings): boolean {
+  const [onOne, onTwo] = [1, 2].map((nodes) => {
+    const rows = locksOn(found, 'contended', nodes);
+    const [queueNs, awareNs] = [queue, aware].map(({ subject }) =>
+      Number(rows.find(({ cell }) => cell.subject === subject)?.perOpNs),
+    );
+    return queueNs / awareNs;
+  });
+  return onTwo > MAX_TIE_RATIO * onOne;
 }
 
 /** Selects the two cases of the first figure. */

@@ -1,4 +1,7 @@
+import { isFartherApart } from '../../src/lab/conclude/farther-apart.ts';
+import { rowWithId } from '../../src/lab/conclude/findings.ts';
 import {
+  type Cell,
   COST,
   type FindingSpec,
   type Findings,
@@ -9,6 +12,7 @@ import {
   type TableSpec,
   versus,
 } from '../../src/lab.ts';
+import { MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
 import { farthest, type Place, placeOf } from './places.ts';
 import { whetherPinningPays } from './verdict.ts';
 
@@ -56,10 +60,13 @@ export const overview: OverviewSpec = {
     pinningFor(PICTURE, 'independent work on'),
     { ...pinningFor(RING, 'a ring between'), lacks: lacksOtherOutcome },
     slower(ADDITION, 'slow cores', 'on the slow cores', 'Only the kind of core differs.'),
-    slower(ROUND_TRIP, 'scatter', 'far apart', 'Each cache-line transfer has a longer path.'),
+    {
+      ...slower(ROUND_TRIP, 'scatter', 'far apart', 'Each cache-line transfer has a longer path.'),
+      explains: isFartherApart,
+    },
     slower(ADDITION, 'siblings', 'on an SMT pair', 'The two threads share one core’s execution units.'),
     slower(ROUND_TRIP, 'one CPU', 'on one CPU', 'Each thread spins while the other waits for the CPU.'),
-    slower(ADDITION, 'one CPU', 'on one CPU', 'Each thread gets half of the time.'),
+    { ...slower(ADDITION, 'one CPU', 'on one CPU', 'Each thread gets half of the time.'), explains: takesTwiceAsLong },
     {
       table: PLACES,
       of: { ...ROUND_TRIP, ...at('siblings') },
@@ -112,4 +119,10 @@ function slower(column: Part, place: Place, where: string, cause: string): Findi
       `Each ${column.name} takes ${there.value} with both threads pinned ${where}, but ${apart.value} on two cores`,
     cause,
   };
+}
+
+function takesTwiceAsLong(slow: Cell, fast: Cell, found: Findings): boolean {
+  const [slowNs, fastNs] = [slow, fast].map(({ id }) => Number(rowWithId(found, id)?.perOpNs));
+  const error = slowNs / (2 * fastNs);
+  return Math.max(error, 1 / error) <= MAX_TIE_RATIO;
 }

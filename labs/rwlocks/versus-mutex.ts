@@ -34,6 +34,7 @@ export const versusMutex: SectionSpec = sectionFor('rwlock', {
       cause: {
         'rwlock()': 'Readers hold rwlock() at the same time, whereas mutex() admits one thread at a time.',
       },
+      explains: ({ threads }) => threads > 1,
     },
   ],
 });

@@ -3,7 +3,7 @@ import type { EventcountSpec } from '../../src/contract.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import type { Quantity } from '../../src/lab/conclude/quantities.ts';
 import { minBlocksOf } from '../../src/results/caveats/doubts.ts';
-import type { Figure } from '../../src/results/format/schema.ts';
+import type { Cell, Figure } from '../../src/results/format/schema.ts';
 import { cpuNsByBlock, typicalCpuNs } from '../../src/results/values/cpu-per-operation.ts';
 import { pairedRatio } from '../../src/stats/ratio.ts';
 
@@ -27,6 +27,10 @@ export const CPU_TIME: Quantity = {
     return pairedRatio(a, b, resampling);
   },
 };
+
+export function isBusyForMostOfWait(cell: Cell): boolean {
+  return (typicalCpuNs(cell) ?? 0) > (1000 * cell.params.gapUs) / 2;
+}
 
 export function lacksCpuTime({ record }: Findings): string | undefined {
   const threads = record.cells.flatMap(({ trials }) => trials.flatMap(({ perThread }) => perThread));

@@ -130,5 +130,6 @@ function confirmedCause(found: Findings, spec: TakeawaySpec, figures: readonly F
   if (gain !== undefined) return challenger && supportsCause(found, gain, spec) ? cause[challenger.subject] : undefined;
   const isBaselineFaster =
     baseline && directionOf(found.record, first) === 'loss' && first.estimate < 1 / MAX_TIE_RATIO;
-  return isBaselineFaster ? cause[baseline.subject] : undefined;
+  const isExplained = isBaselineFaster && challenger && (spec.explains?.(challenger, baseline, found) ?? true);
+  return isExplained ? cause[baseline.subject] : undefined;
 }
