@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { type Collected, collect } from '../../src/compare/collect/collect.ts';
@@ -11,8 +11,8 @@ const SAMPLE = runOf('server');
 const ID = '01MAJB9PC5R88FAPJ8KXDH037';
 
 /** All runs are from one machine, and have the same label. */
-function runFile(runId: string): Buffer {
-  return Buffer.from(JSON.stringify({ ...SAMPLE, runId }));
+function runFile(runId: string, name = SAMPLE.lab.name): Buffer {
+  return Buffer.from(JSON.stringify({ ...SAMPLE, runId, lab: { ...SAMPLE.lab, name } }));
 }
 
 function unlabelledRunFile(digit: string, model: string, family = 6): Buffer {
@@ -34,8 +34,8 @@ function runsAt(paths: readonly string[]): [string, Buffer][] {
   return paths.map((path, at) => [path, runFile(`run-${at}`)]);
 }
 
-function collectFolder(folder: string): Promise<Collected> {
-  return collect([folder], new AbortController().signal, () => {});
+function collectFolder(folder: string, out?: string): Promise<Collected> {
+  return collect([folder], new AbortController().signal, () => {}, out);
 }
 
 function namesIn({ summary }: Collected): string[] {
@@ -43,7 +43,7 @@ function namesIn({ summary }: Collected): string[] {
 }
 
 test.each([
-  ['a folder each', ['anna/first.json', 'anna/again/second.json', `ben/${ID}0.json`]],
+  ['a folder each', [`anna/${ID}1.json`, `anna/ringbuf/${ID}2.json`, `ben/${ID}0.json`]],
   ['a file each', ['anna.json', 'ben.json']],
   ['a file each, by lab', ['ringbuf/anna.json', 'ringbuf/ben.json']],
   ['a checkout each', [`class/anna/crosscore/reports/ringbuf/${ID}0.json`, `class/ben/reports/ringbuf/${ID}1.json`]],
@@ -64,6 +64,69 @@ test('the students of several groups stay apart', async () => {
   expect(namesIn(collected)).toEqual(['mon/anna', 'mon/ben', 'tue/anna', 'tue/cem'].map((name) => `${name} (server)`));
   expect(collected.missing.map(({ who }) => who)).toEqual(['tue/dan']);
 });
+
+test.each([
+  ['a late group beside single students', 'anna/ID ben/ID late/eva/ID late/finn/ID', 'anna ben late/eva late/finn'],
+  ['a group of one', 'fri/finn/run mon/anna/run mon/ben/run', 'fri/finn mon/anna mon/ben'],
+  ['a group of one file', 'anna ben late/eva', 'anna ben late/eva'],
+  ['a folder for each lab', 'anna/1/ID anna/2/ID:locks ben/1/ID ben/2/ID:locks', 'anna ben'],
+  ['files with names of their own', 'anna/mine ben/final ben/more:locks', 'anna ben'],
+  ['the same subfolder everywhere', 'anna/results/ID ben/results/ID', 'anna ben'],
+  ['groups within a year', '2026/mon/anna/ID 2026/mon/ben/ID 2026/tue/cem/ID', 'mon/anna mon/ben tue/cem'],
+  ['two runs of one lab under two names', 'anna/first anna/second ben/ID', 'anna/first anna/second ben'],
+  ['a group within a further folder', 'anna/ID late/x/eva/ID late/x/finn/ID', 'anna late/x/eva late/x/finn'],
+  ['a late student beside Moodle', 'anna_1_assignsubmission_file/run eva/run', 'anna eva'],
+  ['anonymous Canvas', 'LATE_anon_aB3x9_7_run anon_Zk2p0_8_a anon_Zk2p0_9_b', 'anon_aB3x9 anon_Zk2p0'],
+])('each student is found once: %s', async (_, layout, students) => {
+  const files = layout.split(' ').map((run, at) => {
+    const [path, lab] = run.split(':');
+    return [`${path.replace('ID', ID + at)}.json`, runFile(`run-${at}`, lab)];
+  });
+  const collected = await collectFolder(folderWith(Object.fromEntries(files)));
+  expect(namesIn(collected)).toEqual(students.split(' ').map((name) => `${name} (server)`));
+  expect(collected.missing).toEqual([]);
+});
+
+test('namesakes in Moodle get their numbers', async () => {
+  const runs = runsAt(['ben_11_assignsubmission_file/run.json', 'ben_12_assignsubmission_file/run.json']);
+  expect(namesIn(await collectFolder(folderWith(Object.fromEntries(runs))))).toEqual([
+    'ben (server) 11',
+    'ben (server) 12',
+  ]);
+});
+
+test('a copy of a run does not split a student', async () => {
+  const files = {
+    'anna/copy.json': runFile('a'),
+    [`anna/ringbuf/${ID}0.json`]: runFile('a'),
+    'ben/run.json': runFile('b'),
+  };
+  const collected = await collectFolder(folderWith(files));
+  expect([namesIn(collected), collected.missing]).toEqual([['anna (server)', 'ben (server)'], []]);
+});
+
+test('a linked folder is read, and a link that is broken or leads upwards is named', async () => {
+  const folder = folderWith(Object.fromEntries(runsAt(['class/anna/run.json', 'elsewhere/run.json'])));
+  const links = { 'ben.smith': 'elsewhere', 'cem.oz': 'deleted', 'anna/up': '.' };
+  for (const [link, target] of Object.entries(links))
+    symlinkSync(join(folder, target), join(folder, 'class', link), 'junction');
+  const collected = await collectFolder(join(folder, 'class'));
+  expect(namesIn(collected)).toEqual(['anna (server)', 'ben.smith (server)']);
+  expect(collected.problems).toEqual([
+    { path: join(folder, 'class/anna/up'), message: expect.stringContaining('contains the link') },
+    { path: join(folder, 'class/cem.oz'), message: expect.stringContaining('target is missing') },
+  ]);
+});
+
+test.each([{}, { 'out/collection.html': '<p>', 'out/collection.csv': 'run' }])(
+  'the output folder is no student: %j',
+  async (earlier) => {
+    const folder = folderWith({ ...Object.fromEntries(runsAt(['anna/run.json', 'ben/run.json'])), ...earlier });
+    for (const name of ['out', 'cem']) mkdirSync(join(folder, name), { recursive: true });
+    const { missing, others } = await collectFolder(folder, join(folder, 'out'));
+    expect([missing.map(({ who }) => who), others]).toEqual([['cem'], []]);
+  },
+);
 
 test('a student whose file is a copy is listed', async () => {
   const files = { 'anna.zip': zipFile(runsAt(['run.json'])), 'ben.json': runFile('b'), 'cem.json': runFile('b') };
@@ -96,8 +159,8 @@ test.each([
   ['their files, if the CPUs are equal', 'Xeon', ['anna (home)', 'anna (lab)', 'ben']],
 ])("a student's two machines keep the student's name, with %s", async (_, model, names) => {
   const files = {
-    'anna/home.json': unlabelledRunFile('1', model),
-    'anna/lab.json': unlabelledRunFile('2', 'Xeon'),
+    'anna_1_assignsubmission_file/home.json': unlabelledRunFile('1', model),
+    'anna_1_assignsubmission_file/lab.json': unlabelledRunFile('2', 'Xeon'),
     'ben/lab.json': unlabelledRunFile('3', 'Xeon'),
   };
   expect(namesIn(await collectFolder(folderWith(files)))).toEqual(names);

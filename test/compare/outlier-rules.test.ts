@@ -6,6 +6,9 @@ import { deviationsIn } from '../../src/compare/collect/deviations.ts';
 import { fencesOf, outsideFences } from '../../src/compare/collect/fences.ts';
 import { findOutliers } from '../../src/compare/collect/outliers.ts';
 import type { Summary } from '../../src/compare/collect/summary.ts';
+import { traitsOf } from '../../src/compare/collect/traits.ts';
+import { outlierText } from '../../src/compare/collect/words.ts';
+import { runOf } from './class.ts';
 
 function machine(...traits: [string, string][]) {
   return { kind: 'x', isSimulated: false, traits: new Map([['locks', new Map(traits)]]) } as unknown as Machine;
@@ -82,7 +85,7 @@ test.for([
   [[{}, {}], 1],
   [[{ kind: 'all-cpus' }, {}], 0],
   [[{ kind: 'basic', cost: 'far-handoff' }, {}], 0],
-  [[{}, { kind: 'basic' }], 0],
+  [[{}, { kind: 'basic' }], 1],
 ] as const)('an extreme time in the first of the columns %j makes %i outliers', ([kinds, count]) => {
   const machines = Array.from({ length: 5 }, () => machine());
   expect(outliersOf([1.9, 1], machines, kinds)).toHaveLength(count);
@@ -96,4 +99,23 @@ test.for([
     at < 3 ? machine(['power', 'on battery']) : machine(),
   );
   expect(outliersOf([3], machines)).toMatchObject([{ reasons }]);
+});
+
+test.for([
+  [2.5, 2.6, /^slower throughout.*basic costs\)\. /],
+  [2.5, 12, /^slower throughout.*, but 12x in “locks”/],
+  [1.3, 5, /^5\.0x the median time in “locks”/],
+] as const)('basic costs of %dx and a lab of %dx are described as %s', ([basic, lab, text]) => {
+  const machines = Array.from({ length: 5 }, () => machine());
+  const [outlier] = outliersOf([basic, basic, basic, lab], machines, Array(3).fill({ kind: 'basic' }));
+  expect(outlierText(outlier)).toMatch(text);
+});
+
+test('another generation of a processor with the same name is a reason', () => {
+  const run = runOf('a');
+  const machines = [26, 25, 25, 25, 25].map((family) => {
+    const cpu = { ...run.machine.cpu, model: 'AMD EPYC', family, modelId: 1 };
+    return machine(...traitsOf({ ...run, machine: { ...run.machine, cpu } }));
+  });
+  expect(outliersOf([0.4], machines)).toMatchObject([{ reasons: [expect.stringContaining('family 26')] }]);
 });

@@ -15,6 +15,8 @@ export interface Column {
   readonly kind: KeyRow['kind'];
   readonly cost?: BasicCostId;
   readonly lab: string;
+  /** That of the basic cost whose kind of work it is. */
+  readonly runVariation?: number | undefined;
   /** Nanoseconds per operation. */
   readonly times: ByMachine<number>;
   /** The machines that ran other code than most. */
@@ -108,11 +110,12 @@ function worksOf({ timings }: Candidate): Work[] {
 }
 
 function columnOf(kind: Column['kind'], name: string, timings: ByMachine<Timing>): Column {
-  const [{ lab }] = timings.values();
+  const [{ lab, runVariation }] = timings.values();
   return {
     name,
     kind,
     lab,
+    runVariation,
     times: new Map([...timings].map(([machine, timing]) => [machine, timeNs(timing)])),
     withOtherCode: withUnusualCode(timings, ({ codes }) => codes),
   };

@@ -37,7 +37,7 @@ function deviationsAmong(times: Column['times'], column: Column): Deviation[] {
   const fences = fencesOf([...times.values()]);
   const variation = column.cost
     ? BASIC_COSTS[column.cost].runVariation
-    : Math.hypot(BETWEEN_RUNS.shared, BETWEEN_RUNS.own);
+    : Math.max(column.runVariation ?? 0, Math.hypot(BETWEEN_RUNS.shared, BETWEEN_RUNS.own));
   return [...times].map(([machine, ns]) => {
     const ratio = ns / medianNs;
     const isOutside = fences !== null && (ns < fences.lower || ns > fences.upper);

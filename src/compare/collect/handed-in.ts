@@ -1,7 +1,7 @@
 /** The files of folders, zip files and tar files, one after another: only one is in memory at a time. */
 
 import { isUtf8 } from 'node:buffer';
-import { readdirSync, statSync } from 'node:fs';
+import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { crc32 } from 'node:zlib';
@@ -10,6 +10,7 @@ import { MAX_DATA_BYTES, sizeAboveLimit } from '../../io/limits.ts';
 import { readUserFile, UnreadableFile } from '../../io/user-file.ts';
 import { sum } from '../../stats/sum.ts';
 import { ArchiveBudget } from './archive-budget.ts';
+import { isInside } from './origin.ts';
 import { checkTar, type TarEntry, type TarHeader, tarEntries } from './tar-entries.ts';
 
 /** A file that was handed in. `content`: its bytes, or why there are none. */
@@ -51,14 +52,24 @@ export async function* handedIn(
   try {
     isFolder = statSync(path).isDirectory();
   } catch {} // reading it says why
-  if (isFolder) yield* inFolder(path, selection);
+  if (isFolder) yield* inFolder(path, selection, { open: [] });
   else yield* inFile(path, selection);
 }
 
-async function* inFolder(path: string, selection: Selection): AsyncGenerator<HandedIn> {
+/** The way from the named folder to a folder in it, as real paths. */
+interface Trail {
+  /** The folders that are being read. */
+  readonly open: readonly string[];
+  /** Within a linked folder, the targets of the links that were followed. Links to links could multiply the work otherwise. */
+  readonly followed?: Set<string> | undefined;
+}
+
+async function* inFolder(path: string, selection: Selection, outer: Trail): AsyncGenerator<HandedIn> {
   let entries: ReturnType<typeof entriesOf>;
+  let trail: Trail;
   try {
     entries = entriesOf(path);
+    trail = { ...outer, open: [...outer.open, realpathSync(path)] };
   } catch (cause) {
     yield { path, content: new UnreadableFile('a folder that may not be read', { cause }) };
     return;
@@ -66,10 +77,31 @@ async function* inFolder(path: string, selection: Selection): AsyncGenerator<Han
   if (entries.length === 0) selection.onSkipped(`${path}/`);
   for (const entry of entries) {
     const inside = join(path, entry.name);
-    if (entry.isDirectory()) yield* inFolder(inside, selection);
-    else if (selection.isWanted(inside)) yield* inFile(inside, selection);
-    else selection.onSkipped(inside, fileChecksum(inside));
+    if (entry.isDirectory()) yield* inFolder(inside, selection, trail);
+    else if (entry.isSymbolicLink()) yield* inLink(inside, selection, trail);
+    else yield* inFileIfWanted(inside, selection);
   }
+}
+
+async function* inLink(path: string, selection: Selection, trail: Trail): AsyncGenerator<HandedIn> {
+  const { open, followed = new Set<string>() } = trail;
+  let target: string;
+  try {
+    target = realpathSync(path);
+  } catch (cause) {
+    yield { path, content: new UnreadableFile('a link whose target is missing or may not be read', { cause }) };
+    return;
+  }
+  if (!statSync(target).isDirectory()) yield* inFileIfWanted(path, selection);
+  else if (open.some((folder) => isInside(folder, target)))
+    yield { path, content: new UnreadableFile('a link to a folder that contains the link') };
+  else if (followed.has(target)) yield { path, content: new UnreadableFile('a second link to one folder') };
+  else yield* inFolder(path, selection, { open, followed: followed.add(target) });
+}
+
+async function* inFileIfWanted(path: string, selection: Selection): AsyncGenerator<HandedIn> {
+  if (selection.isWanted(path)) yield* inFile(path, selection);
+  else selection.onSkipped(path, fileChecksum(path));
 }
 
 /** Reads the file at most once, and only if it is asked to. */

@@ -26,6 +26,10 @@ export function machineNames(machines: readonly Machine[]): string[] {
     );
     for (const [nth, at] of own.entries()) names[at] += ` (${details[nth]})`;
   }
+  // A course platform's number tells namesakes apart.
+  for (const namesakes of Map.groupBy(ofStudents, (at) => names[at]).values())
+    if (namesakes.length > 1)
+      for (const at of namesakes) names[at] = `${names[at]} ${machines[at].student?.id}`.trimEnd();
   return distinctNames(names, origins);
 }
 

@@ -1,9 +1,10 @@
 /** Whose a file is, as far as its path tells. */
-import { dirname, sep } from 'node:path';
+import { dirname, normalize, sep } from 'node:path';
 import type { LabResult } from '../../results/format/schema.ts';
 import { SUITE_FOLDER } from '../../results/format/suite-result.ts';
 
 export const REPORTS_FOLDER = 'reports';
+const CHECKOUT_FOLDER = 'crosscore';
 
 export interface Student {
   readonly name: string;
@@ -24,14 +25,20 @@ const PLATFORMS = [
   /^(.+)_(\d+)_assignsubmission_/,
   // Canvas: mulleranna_LATE_4711_80123_run.json, and mulleranna_4711_text.html for a text entry
   /^([^_]+)_(?:LATE_)?(\d{3,})_(?:\d{3,}_|(?:text|link)\.html$)/i,
+  // Canvas with anonymous grading: LATE_anon_Xy3k9_80123_run.json
+  /^(?:LATE_)?(anon_([A-Za-z\d]{5}))_(?:\d+_|(?:text|link)\.html$)/,
 ];
 
 /** The deepest path that all of `paths` are in or equal to. */
 export function commonRoot(paths: readonly string[]): string {
   let [root] = paths;
-  const isInside = (path: string) => withSeparator(path).startsWith(withSeparator(root));
-  while (!paths.every(isInside) && dirname(root) !== root) root = dirname(root);
+  while (!paths.every((path) => isInside(path, root)) && dirname(root) !== root) root = dirname(root);
   return root;
+}
+
+/** A folder is also inside itself. */
+export function isInside(path: string, folder: string): boolean {
+  return withSeparator(normalize(path)).startsWith(withSeparator(folder));
 }
 
 /** The root of a file system already ends in one. */
@@ -58,9 +65,9 @@ export function chosenName({ file }: Origin, { lab }: LabResult): string {
 
 /** Returns the names of folders and files without their extensions, and without those that crosscore gives for these labs. */
 export function chosenParts(parts: readonly string[], labs: readonly string[]): string[] {
-  const ours = [REPORTS_FOLDER, SUITE_FOLDER, ...labs];
+  const ours = [CHECKOUT_FOLDER, REPORTS_FOLDER, SUITE_FOLDER, ...labs];
   const names = parts.map((part) => part.replace(/(?:\.(?:json|gz|zip|tar|tgz|txt))+$/i, ''));
-  return names.filter((name) => !ours.includes(name) && !RUN_ID.test(name));
+  return names.filter((name) => !ours.includes(name) && !/^\.\.?$/.test(name) && !RUN_ID.test(name));
 }
 
 /** As `chosenName`, without the name of the file itself. */

@@ -1,4 +1,4 @@
-/** Machines whose basic costs are far from the others', and what their records have that the others' have not. */
+/** Machines whose times are far from the others', and what their records have that the others' have not. */
 import { median } from '../../stats/median.ts';
 import type { Machine } from './collection.ts';
 import type { Column } from './columns.ts';
@@ -16,8 +16,10 @@ const MOST_REASONS = 3;
 export interface Outlier {
   readonly machine: Machine;
   readonly differsThroughout: boolean;
-  /** All of them if it differs throughout, or else the extreme ones. The largest comes first. */
+  /** All of them if it differs throughout, or else the unusual ones. The largest comes first. */
   readonly deviations: readonly Deviation[];
+  /** If it differs throughout, the labs' times that are unusual even for this machine. */
+  readonly exceptions: readonly Deviation[];
   /** The median of their ratios. */
   readonly ratio: number;
   /** Rare traits, the rarest first: likely reasons, not proven ones. */
@@ -43,16 +45,35 @@ export function findOutliers({ groups }: Summary): Outlier[] {
     .sort((a, b) => Number(b.differsThroughout) - Number(a.differsThroughout) || factorOf(b) - factorOf(a));
 }
 
-/** A machine without basic costs is judged by each lab's main case. */
+/** The basic costs describe a machine as a whole, and the labs add the times that these costs do not account for. */
 function outlierOf(machine: Machine, all: readonly Deviation[]): Unexplained | undefined {
-  const basic = all.filter(({ column }) => column.kind === 'basic');
-  const judged = (basic.length > 0 ? basic : all).toSorted((a, b) => factorOf(b) - factorOf(a));
-  const extreme = judged.filter(({ isExtreme }) => isExtreme);
-  const differsThroughout = haveOneDirection(judged);
-  const deviations = differsThroughout ? judged : extreme;
-  if (deviations.length === 0) return undefined;
-  const outlier = { machine, differsThroughout, deviations, ratio: median(deviations.map(({ ratio }) => ratio)) };
+  const { basic = [], lab = [] } = Object.groupBy(all, ({ column }) => column.kind);
+  const [ofCosts, ofLabs] = [judge(machine, basic), judge(machine, lab)];
+  if (basic.length === 0 || ofLabs === undefined) return ofCosts ?? ofLabs;
+  if (ofCosts?.differsThroughout) {
+    const exceptions = ofLabs.deviations.filter(
+      ({ ratio }) => factorOf({ ratio: ratio / ofCosts.ratio }) >= NOTABLE_FACTOR,
+    );
+    return { ...ofCosts, exceptions };
+  }
+  return withDeviations(machine, [...(ofCosts?.deviations ?? []), ...ofLabs.deviations], false);
+}
+
+function judge(machine: Machine, all: readonly Deviation[]): Unexplained | undefined {
+  const extreme = all.filter(({ isExtreme }) => isExtreme);
+  if (!haveOneDirection(all)) return extreme.length > 0 ? withDeviations(machine, extreme, false) : undefined;
+  const outlier = withDeviations(machine, all, true);
   return extreme.length > 0 || factorOf(outlier) >= NOTABLE_FACTOR ? outlier : undefined;
+}
+
+function withDeviations(machine: Machine, deviations: readonly Deviation[], differsThroughout: boolean): Unexplained {
+  return {
+    machine,
+    differsThroughout,
+    deviations: deviations.toSorted((a, b) => factorOf(b) - factorOf(a)),
+    exceptions: [],
+    ratio: median(deviations.map(({ ratio }) => ratio)),
+  };
 }
 
 function haveOneDirection(deviations: readonly Deviation[]): boolean {
@@ -85,15 +106,14 @@ function codeReason(
   return followsCode && (hasSecondMachine || hasUsualColumn) ? ['other code than on most machines'] : [];
 }
 
-function rareTraits({ machine, deviations }: Unexplained, unusual: ReadonlySet<Machine>): string[] {
-  const [{ column, peers }] = deviations;
-  const others = peers.filter((peer) => !unusual.has(peer));
-  const shareOf = (key: string): number =>
-    others.filter(({ traits }) => traits.get(column.lab)?.has(key)).length / others.length;
-  return [...(machine.traits.get(column.lab) ?? [])]
-    .map(([key, text]) => ({ text, share: shareOf(key) }))
-    .filter(({ share }) => share <= RARE)
-    .sort((a, b) => a.share - b.share)
-    .slice(0, MOST_REASONS)
-    .map(({ text }) => text);
+/** Each lab was a run of its own, so a reason is taken from the runs in which the machine deviates. */
+function rareTraits({ machine, deviations, exceptions }: Unexplained, unusual: ReadonlySet<Machine>): string[] {
+  const traits = [...deviations, ...exceptions].flatMap(({ column: { lab }, peers }) => {
+    const others = peers.filter((peer) => !unusual.has(peer));
+    const shareOf = (key: string): number =>
+      others.filter(({ traits }) => traits.get(lab)?.has(key)).length / others.length;
+    return [...(machine.traits.get(lab) ?? [])].map(([key, text]) => ({ key, text, share: shareOf(key) }));
+  });
+  const rare = traits.filter(({ share }) => share <= RARE).sort((a, b) => a.share - b.share);
+  return [...Map.groupBy(rare, ({ key }) => key).values()].slice(0, MOST_REASONS).map(([{ text }]) => text);
 }

@@ -3,7 +3,7 @@
 import { CPUS_MOVED, exclusionOf, isControl, isRankable } from '../../results/caveats/ranking-rule.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
 import { screenFindings } from '../../results/text/finding-text.ts';
-import { type BasicCostId, basicCostsOf } from '../../results/values/basic-costs.ts';
+import { type BasicCostId, basicCostsOf, similarCost } from '../../results/values/basic-costs.ts';
 import { acrossRuns } from '../../results/values/case-value.ts';
 import { nsPerOp } from '../../results/values/value.ts';
 import { type Case, isOversubscribed, keyOf } from '../cases.ts';
@@ -21,6 +21,8 @@ export interface Timing {
   readonly work: Work;
   readonly isControl: boolean;
   readonly basicCosts: readonly BasicCostId[];
+  /** How much such work varies between runs, if it is like a basic cost. */
+  readonly runVariation: number | undefined;
   readonly suitability: Suitability;
   /** Its lab recommends nothing, and one of its findings is about this case. */
   readonly isCited: boolean;
@@ -54,6 +56,7 @@ export class Timings {
       work: workOf({ cell, record }),
       isControl: isControl(cell, record),
       basicCosts: basicCostsOf(cell, record),
+      runVariation: similarCost(cell, record)?.runVariation,
       suitability: suitabilityOf({ cell, record }, recommendedCells(record)),
       isCited: choice === undefined && findings.some(({ figure }) => figure.cells.includes(cell.id)),
       placementLabel: placementLabel(cell, lab),

@@ -121,7 +121,7 @@ export function outlierText(outlier: Outlier): string {
 }
 
 /** `slower throughout, with 2.5x the median time (2.3x to 2.9x in 5 basic costs)` */
-function deviationText({ deviations, differsThroughout, ratio }: Outlier): string {
+function deviationText({ deviations, exceptions, differsThroughout, ratio }: Outlier): string {
   const [{ column, peers }] = deviations;
   const reference =
     peers.length < column.times.size ? `the median time of ${peers.length} similar machines` : 'the median time';
@@ -134,5 +134,7 @@ function deviationText({ deviations, differsThroughout, ratio }: Outlier): strin
   const ratios = deviations.map((own) => own.ratio);
   const range = new Set([Math.min(...ratios), Math.max(...ratios)].map(shortTimes));
   const basis = counted(ratios.length, column.kind === 'basic' ? 'basic cost' : 'case');
-  return `${ratio > 1 ? 'slower' : 'faster'} throughout, with ${shortTimes(ratio)} ${reference} (${[...range].join(' to ')} in ${basis})`;
+  const further = exceptions.map((own) => `${shortTimes(own.ratio)} in “${own.column.name}”`);
+  const but = further.length > 0 ? `, but ${listed(further)}` : '';
+  return `${ratio > 1 ? 'slower' : 'faster'} throughout, with ${shortTimes(ratio)} ${reference} (${[...range].join(' to ')} in ${basis})${but}`;
 }

@@ -6,6 +6,9 @@ import type { Cell, LabResult } from './schema.ts';
 
 export type CsvValue = string | number | boolean | null | undefined;
 
+/** Excel reads a CSV file as UTF-8 only if the file begins with this mark. */
+export const BYTE_ORDER_MARK = '\ufeff';
+
 /** Spreadsheets run what begins like this; the wide forms are typed with East Asian keyboards. */
 const FORMULA = /^\s*[=+\-@＝＋－＠]/;
 /** A spreadsheet that splits at semicolons or tabs does not see our quotes: a cell begins after each, and after a line end. */

@@ -1,4 +1,5 @@
 /** Which file is whose, in the layouts in which teachers receive submissions. */
+import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { FoundExercise } from '../../../src/course/find.ts';
@@ -183,4 +184,17 @@ test('an entry that leads out of its zip file is reported, and becomes nobody’
   const tree = { 'ada.zip': leaving, [`bob/${FILE}`]: B };
   expect(await graded(tree)).toEqual({ ada: A, bob: B });
   expect((await classFiles(folderWith(tree), ALL, false)).ignored).toEqual([`ada.zip/../bob/${FILE}`]);
+});
+
+test('a student’s folder or workspace may be a link', async () => {
+  const folder = folderWith({ [`kept/ada/workspace/${FILE}`]: A, [`kept/bob/${FILE}`]: B, 'class/bob/notes.md': '' });
+  symlinkSync(join(folder, 'kept/ada'), join(folder, 'class/ada.l'), 'junction');
+  symlinkSync(join(folder, 'kept/bob'), join(folder, 'class/bob/workspace'), 'junction');
+  const { students } = await classFiles(join(folder, 'class'), ALL, false);
+  expect(
+    students.map((student) => [student.name, (submissionOf(student, ALL[0], ALL, true) as Submitted).origin]),
+  ).toEqual([
+    ['ada.l', `ada.l/workspace/${FILE}`],
+    ['bob', `bob/workspace/${FILE}`],
+  ]);
 });
