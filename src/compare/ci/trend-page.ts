@@ -10,7 +10,7 @@ import { sweptLabel } from '../../results/text/cell-name.ts';
 import { rowLabels, sweepValue } from '../../results/text/row-label.ts';
 import { backendName } from '../../results/text/series-style.ts';
 import { keyOf } from '../cases.ts';
-import { changedScenarios, changeOf, type LabTrend, type Trend, type TrendPoint } from './trend.ts';
+import { changedScenarios, changesSinceFirst, type LabTrend, type Trend, type TrendPoint } from './trend.ts';
 import { type TrendLine, trendChart } from './trend-chart.ts';
 import { type Transition, transitionsOf } from './trend-steps.ts';
 import { trendNotes, trendTable } from './trend-summary.ts';
@@ -57,11 +57,10 @@ function overviewOf(trend: Trend): Shown {
   const lines = trend.labs.map(
     ({ name, points }): TrendLine => ({
       name,
-      points: points.flatMap((point, at) => {
-        const change = changeOf(points.slice(0, at + 1));
+      points: changesSinceFirst(points).flatMap((change, at) => {
         if (change === null) return [];
         const text = `${times(change.ratio)} over ${counted(change.cases, 'case')}`;
-        return { step: point.step, figure: { estimate: change.ratio, low: null, high: null }, text };
+        return { step: points[at].step, figure: { estimate: change.ratio, low: null, high: null }, text };
       }),
     }),
   );

@@ -38,13 +38,11 @@ export function changePoint(transitions: readonly Transition[], totalRatio: numb
   const levels = [0];
   for (const [at, { ratio }] of transitions.entries()) levels.push(levels[at] + Math.log(ratio));
 
-  const splits = transitions.map((transition, at) => {
-    const [before, after] = [levels.slice(0, at + 1), levels.slice(at + 1)];
-    return { transition, before, after, residual: absoluteDeviation(before) + absoluteDeviation(after) };
-  });
+  const [upTo, from] = [runningDeviations(levels), runningDeviations(levels.toReversed()).toReversed()];
+  const splits = transitions.map((transition, at) => ({ transition, end: at + 1, residual: upTo[at] + from[at + 1] }));
   const candidates = splits.filter(({ transition }) => Math.log(transition.ratio) / Math.log(totalRatio) > 0.5);
   const best = candidates.sort((a, b) => a.residual - b.residual).at(0);
-  return best && exceedsNoise(best.before, best.after) ? best.transition : undefined;
+  return best && exceedsNoise(levels.slice(0, best.end), levels.slice(best.end)) ? best.transition : undefined;
 }
 
 /** A small shift must pass Student's t-test, with Bonferroni's correction for having chosen the best transition. */
@@ -64,7 +62,15 @@ function squaredDeviation(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + (value - middle) ** 2, 0);
 }
 
-function absoluteDeviation(values: readonly number[]): number {
-  const middle = median(values);
-  return values.reduce((sum, value) => sum + Math.abs(value - middle), 0);
+/** Returns the sum of the absolute deviations from the median, for the values up to each one. */
+function runningDeviations(values: readonly number[]): number[] {
+  const sorted: number[] = [];
+  let total = 0;
+  return values.map((value) => {
+    // A further value adds its distance from the middle value, or from the nearer of the two middle values.
+    const [low = value, high = value] = [sorted[(sorted.length - 1) >> 1], sorted[sorted.length >> 1]];
+    total += Math.max(0, low - value, value - high);
+    sorted.splice(sorted.findLastIndex((other) => other <= value) + 1, 0, value);
+    return total;
+  });
 }

@@ -58,17 +58,16 @@ export function trendOf(machines: readonly Side<AnyRun>[]): Trend {
   const labs = [...Map.groupBy(timed, ({ name }) => name)].map(([name, own]) => ({ name, points: own }));
   return {
     steps: steps.map(({ runs }) => runs[0].record),
-    changes: steps.map((_, step) => changesAt(step, labs)),
+    changes: changesByStep(steps.length, labs),
     labs,
   };
 }
 
-function changesAt(step: number, labs: readonly LabTrend[]): string[] {
-  const changes = labs.flatMap(({ points }) => {
-    const at = points.findIndex((point) => point.step === step);
-    return at > 0 ? changesBetween(points[at - 1], points[at]) : [];
-  });
-  return [...new Set(changes)];
+function changesByStep(steps: number, labs: readonly LabTrend[]): string[][] {
+  const changes = Array.from({ length: steps }, (): string[] => []);
+  for (const { points } of labs)
+    for (const [at, after] of points.slice(1).entries()) changes[after.step].push(...changesBetween(points[at], after));
+  return changes.map((own) => [...new Set(own)]);
 }
 
 /** Of the version, the system, the hardware and the benchmark loop. */
@@ -97,23 +96,27 @@ export interface Change {
 }
 
 /**
- * Returns how many times as long a case takes at the last point as at the first, without the steps at which its benchmark loop
- * changed. Returns `null` if no step remains, or if its time at either end may not be averaged.
+ * Returns how many times as long a case takes at each point as at the first, without the steps at which its benchmark loop
+ * changed. A ratio is `null` if no step remains, or if the time at either end may not be averaged.
  */
-function caseChange(key: string, points: readonly TrendPoint[]): number | null {
+function caseChanges(key: string, points: readonly TrendPoint[]): (number | null)[] {
   const all = points.map(({ times }) => {
     const time = times.get(key) ?? null;
     const figure = rankedFigure(time);
     return time && figure && { ...time, figure };
   });
-  if (!all.at(0) || !all.at(-1)) return null;
-  const timed = all.filter((time) => time !== null);
-  const ratios = timed
-    .slice(1)
-    .flatMap((time, at) =>
-      differInScenario([timed[at], time]) ? [] : time.figure.estimate / timed[at].figure.estimate,
-    );
-  return timed.length > 1 && ratios.length === 0 ? null : ratios.reduce((product, ratio) => product * ratio, 1);
+  const [first, ...later] = all;
+  if (first === null) return all.map(() => null);
+  const changes: (number | null)[] = [1];
+  let previous = first;
+  let ratio: number | null = null;
+  for (const time of later) {
+    if (time !== null && !differInScenario([previous, time]))
+      ratio = (ratio ?? 1) * (time.figure.estimate / previous.figure.estimate);
+    changes.push(time === null ? null : ratio);
+    previous = time ?? previous;
+  }
+  return changes;
 }
 
 /** Returns the keys of the cases whose benchmark loop is not the same at all points. */
@@ -122,9 +125,17 @@ export function changedScenarios(points: readonly TrendPoint[]): string[] {
   return [...keys].filter((key) => differInScenario(points.flatMap(({ times }) => times.get(key) ?? [])));
 }
 
+/** Returns the change from the first point to each point, or `null` where no case has one. */
+export function changesSinceFirst(points: readonly TrendPoint[]): (Change | null)[] {
+  const byCase = [...points[0].times.keys()].map((key) => caseChanges(key, points));
+  return points.map((_, at) => {
+    const ratios = byCase.flatMap((changes) => changes[at] ?? []);
+    const logSum = ratios.reduce((sum, ratio) => sum + Math.log(ratio), 0);
+    return ratios.length === 0 ? null : { ratio: Math.exp(logSum / ratios.length), cases: ratios.length };
+  });
+}
+
 /** Returns the change from the first point to the last, or `null` if no case has one. */
 export function changeOf(points: readonly TrendPoint[]): Change | null {
-  const ratios = [...points[0].times.keys()].flatMap((key) => caseChange(key, points) ?? []);
-  const logSum = ratios.reduce((sum, ratio) => sum + Math.log(ratio), 0);
-  return ratios.length === 0 ? null : { ratio: Math.exp(logSum / ratios.length), cases: ratios.length };
+  return changesSinceFirst(points).at(-1) ?? null;
 }

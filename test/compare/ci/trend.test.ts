@@ -42,3 +42,16 @@ test.each([
 ])('a trend says that the time changed %s', (_, costsNs, changes, expected) => {
   expect(trendTable(trendWith(costsNs, changes)).rows[0].at(-1)).toBe(expected);
 });
+
+test('the work for a trend’s page grows linearly with its runs', () => {
+  const readsFor = (count: number): number => {
+    const { steps, labs } = trendWith([100]);
+    let reads = 0;
+    const [{ records, times }] = labs[0].points;
+    const counting = Object.assign(new Map(times), { get: (key: string) => ++reads && times.get(key) });
+    const points = Array.from({ length: count }, (_, step) => ({ step, records, times: counting }));
+    renderTrend({ steps: points.map(() => steps[0]), changes: points.map(() => []), labs: [{ name: 'a', points }] });
+    return reads;
+  };
+  expect(readsFor(80) / readsFor(20)).toBeLessThan(4.5);
+});
