@@ -6,11 +6,12 @@ import type { Occurrence } from './cases.ts';
 import { type ComparedFinding, findingsTable, findingsVerdict } from './findings.ts';
 import { speedVerdict } from './headline.ts';
 import type { MachineValues } from './lab-tables/joined-table.ts';
+import { citedKeyRows } from './machine-verdict.ts';
 import type { OtherAnswer } from './other-answers.ts';
 import type { Side } from './read-sides.ts';
 import type { KeyRow, LabComparison } from './schema.ts';
-import { speedSentences } from './speed-answer.ts';
-import type { SpeedTable } from './speed-table.ts';
+import { speedAnswer } from './speed-answer.ts';
+import type { SpeedRow, SpeedTable } from './speed-table.ts';
 import { type ShownStrategy, strategyTable } from './strategy-table.ts';
 import { nounsFor, soleWinner, strategyAnswer } from './strategy-words.ts';
 import { keyTable, meanTable, shownRows } from './summary.ts';
@@ -39,6 +40,8 @@ export interface Layout {
   readonly tables: readonly (ShownTable | undefined)[];
   /** The table that the slide and the CSV file show, if it is among `tables`. */
   readonly main: SpeedTable | undefined;
+  /** The rows of `main` whose ratios `speed` states, the most important first. */
+  readonly cited: readonly SpeedRow[];
   /** The first table of the only lab. */
   readonly table: SpeedTable | undefined;
   /** Those that `tables` show. */
@@ -61,6 +64,7 @@ function timesLayout(comparison: LabComparison, sides: readonly Side[]): Layout 
     changes: [],
     tables: [times, meanTable(comparison)],
     main: !comparison.isSameMachine && keyRows.some(({ time }) => time) ? times : undefined,
+    cited: comparison.isSameMachine ? [] : citedIn(times, { ...comparison, keyRows }),
     table: undefined,
     findings: [],
     keyRows,
@@ -72,9 +76,9 @@ function oneLabLayout(comparison: LabComparison, sides: readonly Side[], lab: Co
   const { workloads, findings } = lab;
   const [table] = lab.tables;
   const hasOwnCosts = comparison.keyRows.some(({ kind }) => kind === 'basic');
-  const ofTable = hasOwnCosts
-    ? []
-    : speedSentences(table, workloads.length > 0 ? nounsFor(workloads).many : 'cases', comparison);
+  const { sentences: ofTable, cited } = hasOwnCosts
+    ? { sentences: [], cited: [] }
+    : speedAnswer(table, workloads.length > 0 ? nounsFor(workloads).many : 'cases', comparison);
   const rows = rowsWithout(hasOwnCosts || ofTable.length > 0 ? [lab] : [], comparison);
   const hasCost = ({ cell, record }: Occurrence): boolean => basicCostsOf(cell, record).length > 0;
   const isInTable = hasOwnCosts && rows.length === 1 && casesIn([table]).some(hasCost);
@@ -100,6 +104,7 @@ function oneLabLayout(comparison: LabComparison, sides: readonly Side[], lab: Co
       findingsTable(findings, comparison),
     ],
     main: table,
+    cited,
     table,
     findings,
     keyRows,
@@ -123,10 +128,15 @@ function suiteLayout(comparison: LabComparison, sides: readonly Side[], labs: re
     changes: [strategyAnswer(workloads, titlesOf(comparison)) ?? []].flat(),
     tables: [times, strategyTable(changing, comparison), findingsTable(findings, comparison)],
     main: shown.keyRows.some(({ time }) => time) ? times : undefined,
+    cited: citedIn(times, shown),
     table: undefined,
     findings,
     keyRows: shown.keyRows,
   };
+}
+
+function citedIn({ rows }: SpeedTable, comparison: LabComparison): SpeedRow[] {
+  return citedKeyRows(comparison).flatMap((cited) => rows.filter(({ lead }) => lead === cited));
 }
 
 export function casesIn(tables: readonly SpeedTable[]): Occurrence[] {

@@ -65,7 +65,7 @@ export function* mainCsv(main: SpeedTable, { comparison, opening }: Answer): Gen
           speedup: hasSpeedups && side === table.reference ? 1 : speedup?.estimate,
           speedup_low: speedup?.low,
           speedup_high: speedup?.high,
-          differs: row.lead?.differs,
+          differs: row.differs,
           ...(estimate !== undefined && measurementsOf(row.runs[side], series)),
         };
         yield csvLine(MAIN_COLUMNS.map((column) => line[column]));

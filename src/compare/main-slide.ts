@@ -8,12 +8,9 @@ import { NOISY_MARK, NOISY_NOTE } from '../results/caveats/noisy-value.ts';
 import { withColumns } from '../results/values/overview-table.ts';
 import { hasMissingValues, MISSING_NOTE } from '../results/values/shown-table.ts';
 import type { Answer } from './answer.ts';
-import { differenceLegend, type SpeedTable } from './speed-table.ts';
+import { isFastestOn, slideRows } from './slide-rows.ts';
+import { differenceLegend, markedName, type SpeedRow, type SpeedTable } from './speed-table.ts';
 import { screenTitle } from './words.ts';
-
-/** More bars cannot be read from the back of a room. */
-const MAX_BARS_PER_PANEL = 27;
-const MAX_PANELS = 6;
 
 /** Returns nothing if the table has no times, rates or speedups. */
 export function mainSlide(main: SpeedTable, { comparison, opening }: Answer): SeriesSlide | undefined {
@@ -22,17 +19,20 @@ export function mainSlide(main: SpeedTable, { comparison, opening }: Answer): Se
   const drawn = main.rows.filter((row) => bars.get(row)?.some(Boolean));
   if (drawn.length === 0) return undefined;
 
-  const groups = [...new Set(drawn.map(({ group }) => group))].slice(0, MAX_PANELS);
-  const maxRows = Math.max(1, Math.floor(MAX_BARS_PER_PANEL / sides.length));
-  const labels = [...new Set(drawn.map(({ label }) => label))].slice(0, maxRows);
-  const rows = drawn.filter(({ group, label }) => groups.includes(group) && labels.includes(label));
+  const chosen = slideRows(drawn, opening, sides.length);
+  const rows = chosen.map((row) => ({
+    ...row,
+    name: slideName(row, chosen),
+    styles: sides.map((_, side) => ({ isFramed: isFastestOn(side, row, opening) })),
+  }));
   const table = withColumns({ ...main, rows }, [...sides.keys()]);
   const notes = [
     seriesBarsNote(table),
+    rows.some(({ styles }) => styles.some(({ isFramed }) => isFramed)) && 'A bold value is its machine’s fastest.',
     errorBarNote(rows),
     rows.some(({ bySide }) => bySide.some((value) => value?.text.startsWith(NOISY_MARK))) && NOISY_NOTE,
     hasMissingValues(table) && MISSING_NOTE,
-    ...differenceLegend(rows.map(({ lead }) => lead?.differs)),
+    ...differenceLegend(rows.map(({ differs }) => differs)),
     sides.some(({ machine }) => machine.isSimulated) && MODEL_ERROR_SENTENCE,
     rows.length < drawn.length && `The page shows ${counted(drawn.length - rows.length, 'more row')}.`,
   ];
@@ -41,6 +41,13 @@ export function mainSlide(main: SpeedTable, { comparison, opening }: Answer): Se
     table,
     notes: [notes.filter(Boolean).join(' '), screenTitle(comparison)],
   };
+}
+
+/** The panels share their row names, so a name has the mark if any of its rows does. */
+function slideName({ name, label }: SpeedRow, rows: readonly SpeedRow[]): string {
+  const marked = rows.find((row) => row.label === label && row.differs !== undefined);
+  const own = markedName(label, marked);
+  return name.startsWith(own) ? name : own + name.slice(label.length);
 }
 
 function errorBarNote(rows: SpeedTable['rows']): string {

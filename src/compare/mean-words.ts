@@ -3,7 +3,7 @@ import { directionBeyond } from '../results/values/contest.ts';
 import { MIN_RUNS_FOR_VARIANCE } from './run-variation.ts';
 import type { FigureWithin, KeyRow, LabComparison, Mean, Means, Speeds, WorkloadMean } from './schema.ts';
 
-export type Context = Pick<LabComparison, 'sides' | 'isSameMachine' | 'noiseFloor'>;
+export type Context = Pick<LabComparison, 'sides' | 'relativeTo' | 'isSameMachine' | 'noiseFloor'>;
 
 /** Indexes of two sides. */
 type SidePair = readonly [one: number, other: number];

@@ -2,12 +2,14 @@
 
 import type { AnyRun } from '../results/format/schema.ts';
 import { SUITE_FOLDER } from '../results/format/suite-result.ts';
-import { machineName } from './machines.ts';
+import { cpuName, machineName } from './machines.ts';
 import type { Side } from './read-sides.ts';
 
 const EXTENSION = /\.(?:json|json\.gz|zip|tar|tgz|tar\.gz)$/i;
 /** Where crosscore stores its results, unless it is told otherwise. */
-const USUAL_FOLDERS = ['reports', SUITE_FOLDER];
+const USUAL_FOLDERS = ['reports', 'fleet', SUITE_FOLDER];
+/** A version on one machine has this name if its path tells nothing. */
+const VERSION = 'run';
 
 /** Some runs, and the file or folder that they came from. */
 interface Origin {
@@ -28,7 +30,17 @@ export function sideTitles(sides: readonly Side<AnyRun>[], isOneMachine: boolean
     records: runs.map(({ record }) => record),
   }));
   const isLabelled = new Set(machines.flatMap(({ label }) => label ?? [])).size === sides.length;
-  return distinctNames(isOneMachine && !isLabelled ? sides.map(() => 'run') : machines.map(machineName), origins);
+  return distinctNames(isOneMachine && !isLabelled ? sides.map(() => VERSION) : machines.map(machineName), origins);
+}
+
+/** Returns whether a side's name does not tell it from another side, which has the same CPU or is of the same machine. */
+export function haveUnclearNames(sides: readonly Side<AnyRun>[], titles: readonly string[]): boolean {
+  const cpus = sides.map(({ runs }) => cpuName(runs[0].record.machine));
+  return sides.some(({ givenName }, at) => {
+    const name = titles[at].replace(/ \d+$/, '');
+    const hasSharedCpu = cpus.some((cpu, other) => other !== at && [name, titles[at]].includes(cpu));
+    return givenName === undefined && (name === VERSION || hasSharedCpu);
+  });
 }
 
 /** Replaces equal names by those of their files or folders. Names that are still equal get a number. */
@@ -36,7 +48,10 @@ export function distinctNames(names: readonly string[], origins: readonly Origin
   const renamed = [...names];
   for (const namesakes of Map.groupBy(names.keys(), (at) => names[at]).values()) {
     if (namesakes.length === 1) continue;
-    const byOrigin = originNames(namesakes.map((at) => origins[at]));
+    const byOrigin = originNames(
+      namesakes.map((at) => origins[at]),
+      names[namesakes[0]] === VERSION,
+    );
     for (const [nth, at] of namesakes.entries()) renamed[at] = byOrigin[nth] ?? names[at];
   }
   for (const namesakes of Map.groupBy(names.keys(), (at) => renamed[at]).values())
@@ -45,12 +60,11 @@ export function distinctNames(names: readonly string[], origins: readonly Origin
 }
 
 /** Returns the part of each path that tells it from the others. One part cannot show a user's folders on a published page. */
-function originNames(origins: readonly Origin[]): (string | undefined)[] {
+function originNames(origins: readonly Origin[], areVersions: boolean): (string | undefined)[] {
   const paths = origins.map(({ path }) => partsOf(path));
   const records = origins.flatMap((origin) => origin.records);
-  const runIds = new Set(records.map(({ runId }) => runId));
   // The names that crosscore gives to files and folders say nothing about a machine.
-  const ownNames = new Set([...USUAL_FOLDERS, ...runIds, ...records.map(({ lab }) => lab.name)]);
+  const ownNames = new Set([...USUAL_FOLDERS, ...records.flatMap(({ runId, lab }) => [runId, lab.name])]);
   const isTelling = (part: string | undefined): boolean =>
     part !== undefined && !ownNames.has(part) && !paths.every((parts) => parts.includes(part));
   const depths = Array.from({ length: Math.max(...paths.map(({ length }) => length)) }, (_, depth) => depth);
@@ -60,8 +74,14 @@ function originNames(origins: readonly Origin[]): (string | undefined)[] {
   ];
   const distinct = candidates.find((parts) => new Set(parts).size === parts.length && parts.every(isTelling));
   if (distinct !== undefined) return distinct;
-  const files = paths.map((parts) => parts.at(-1));
-  return files.map((file) => (runIds.has(file ?? '') || files.every((other) => other === file) ? undefined : file));
+  const lastParts = paths.map((parts) => parts.at(-1));
+  return lastParts.map((part, at) => {
+    if (part === undefined || lastParts.every((other) => other === part)) return undefined;
+    // A file such as `locks.json` can stand for a version, but it would be an odd name for a machine.
+    const isVersionFile =
+      areVersions && EXTENSION.test(origins[at].path) && !records.some(({ runId }) => runId === part);
+    return isVersionFile || !ownNames.has(part) ? part : undefined;
+  });
 }
 
 function partsOf(path: string): string[] {

@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
+import { counted } from '../io/counted.ts';
 import { parseJson } from '../io/json.ts';
 import { shareable } from '../report/page/shareable.ts';
 import { NATIVE_SCHEMA_NAME } from '../results/format/native-result.ts';
@@ -66,16 +67,25 @@ export function splitByLabel({ from, runs }: Side): Side[] {
 
 async function readRuns(path: string, typed: string, problems: string[]): Promise<LoadedRun<StoredRun>[]> {
   const runs: LoadedRun<StoredRun>[] = [];
+  const skipped: string[] = [];
   for await (const file of handedIn(path)) {
     if (file.path === path) return readNamed(path, typed);
     const found = readRun(file);
     if (found.kind === 'runs') runs.push(...loaded(file.path, file.content as Buffer, found.runs));
-    else if (found.kind === 'problem') problems.push(`${file.path}: ${found.message}`);
+    else if (found.kind === 'problem') skipped.push(`${file.path}: ${found.message}`);
     else if (found.kind === 'other' && file.content instanceof Buffer)
-      problems.push(...whySkipped(file.path, file.content));
+      skipped.push(...whySkipped(file.path, file.content));
+  }
+  if (runs.length === 0 && skipped.length > 0) {
+    const others =
+      skipped.length > 1
+        ? ` There ${skipped.length > 2 ? 'are' : 'is'} ${counted(skipped.length - 1, 'more such file')}.`
+        : '';
+    throw new InvalidResult(`${typed}: no file here has a usable lab result. ${skipped[0]}${others}`);
   }
   if (runs.length === 0)
     throw new InvalidResult(`${typed}: there are no lab results here. Name the folder of its .json files.`);
+  problems.push(...skipped);
   return runs;
 }
 

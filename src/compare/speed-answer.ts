@@ -2,9 +2,10 @@
 
 import { listed, listedUpTo } from '../io/counted.ts';
 import { shortTimes } from '../io/quantity.ts';
+import { speedOfFigure } from '../results/values/table-values.ts';
 import { type Context, type Lead, leadIn } from './mean-words.ts';
 import { betweenSides } from './run-variation.ts';
-import type { SpeedTable } from './speed-table.ts';
+import type { SpeedRow, SpeedTable } from './speed-table.ts';
 
 /** The table has the other machines. */
 const MAX_SENTENCE_PAIRS = 3;
@@ -14,34 +15,52 @@ const MAX_NAMED_GROUPS = 3;
 interface RowLead extends Lead {
   readonly name: string;
   readonly group: string | undefined;
+  readonly tableRow: SpeedRow;
+}
+
+/** Sentences, and the rows whose names or ratios they state. */
+export interface SpeedAnswer {
+  readonly sentences: readonly string[];
+  readonly cited: readonly SpeedRow[];
+}
+
+/** The rows of a table in which two machines are compared. */
+interface Counted {
+  readonly leads: readonly RowLead[];
+  /** The other rows with a time on some machine. */
+  readonly leftOut: readonly SpeedRow[];
 }
 
 /**
- * Compares each machine with the table's reference, the fastest first. Returns an empty list if the table has no speedup.
+ * Compares each machine with the table's reference, the fastest first. Returns no sentences if the table has no speedup.
  *
  * @param nouns - what the rows are, such as `rings`.
  */
-export function speedSentences({ rows, reference }: SpeedTable, nouns: string, context: Context): string[] {
-  const timed = rows.flatMap(({ label, group, lead }) => (lead && !lead.isInOtherPhase ? { label, group, lead } : []));
+export function speedAnswer({ rows, reference }: SpeedTable, nouns: string, context: Context): SpeedAnswer {
+  const timed = rows.flatMap((row) => (row.lead && !row.lead.isInOtherPhase ? { row, lead: row.lead } : []));
   const fair = timed.filter(({ lead }) => lead.differs === undefined);
   const judged = fair.length > 0 ? fair : timed;
+  const withTimes = rows.filter(({ bySide }) => bySide.some((value) => speedOfFigure(value?.figure ?? null) > 0));
   const pairs = context.sides.flatMap((_, side) => {
-    const leads = judged.flatMap(({ label, group, lead }) => {
+    const leads = judged.flatMap(({ row, lead }) => {
       const pair = betweenSides(lead, side, reference);
-      return pair ? { ...leadIn(pair, context), name: label, group } : [];
+      return pair ? { ...leadIn(pair, context), name: row.label, group: row.group, tableRow: row } : [];
     });
+    const leftOut = withTimes.filter((row) => !leads.some(({ tableRow }) => tableRow === row));
     const logGain = leads.reduce((sum, { fast, estimate }) => sum + Math.log(estimate) * (fast === side ? 1 : -1), 0);
-    return leads.length > 0 ? { side, leads, meanGain: logGain / leads.length } : [];
+    return leads.length > 0 ? { side, leads, leftOut, meanGain: logGain / leads.length } : [];
   });
-  if (pairs.length === 0) return [];
+  if (pairs.length === 0) return { sentences: [], cited: [] };
   const decided = pairs.filter(({ leads }) => leads.some(({ isClear }) => isClear));
   const named = decided.sort((a, b) => b.meanGain - a.meanGain).slice(0, MAX_SENTENCE_PAIRS);
-  const sentences = named.map(({ side, leads }) => pairSentences([side, reference], leads, nouns, context).join(' '));
+  const answers = named.map((pair) => pairAnswer([pair.side, reference], pair, nouns, context));
+  const sentences = answers.map((answer) => answer.sentences.join(' '));
+  const cited = answers.flatMap((answer) => answer.cited);
   const open = pairs.filter((pair) => !decided.includes(pair)).map(({ side }) => context.sides[side].title);
   if (open.length > 0) sentences.push(openSentence(open, context.sides[reference].title, context));
-  if (fair.length > 0) return sentences;
+  if (fair.length > 0) return { sentences, cited };
   const difference = timed[0].lead.differs === 'code' ? 'The code differs' : 'The parameters differ';
-  return sentences.with(0, `${difference} as well as the machines. ${sentences[0]}`);
+  return { sentences: sentences.with(0, `${difference} as well as the machines. ${sentences[0]}`), cited };
 }
 
 function openSentence(machines: readonly string[], reference: string, { sides }: Context): string {
@@ -50,43 +69,80 @@ function openSentence(machines: readonly string[], reference: string, { sides }:
   return `${listedUpTo(machines, MAX_SENTENCE_PAIRS)} ${verb} not clearly faster or slower than ${reference}.`;
 }
 
-function pairSentences(pair: readonly number[], leads: readonly RowLead[], nouns: string, context: Context): string[] {
+function pairAnswer(pair: readonly number[], counted: Counted, nouns: string, context: Context): SpeedAnswer {
+  const { leads } = counted;
   const [winner, loser] = pair
     .map((side) => ({
       title: context.sides[side].title,
       wins: leads.filter(({ isClear, fast }) => isClear && fast === side),
     }))
     .sort((a, b) => b.wins.length - a.wins.length);
-  const { wins, scope } = scopeOf(winner.wins, leads, nouns);
+  const { wins, scope } = scopeOf(winner.wins, counted, pair, nouns);
   const claim = `${winner.title} is ${rangeText(wins)} as fast as ${loser.title} ${scope}.`;
-  if (loser.wins.length === 0) return [claim];
-  const [largest] = loser.wins.toSorted((a, b) => b.estimate - a.estimate);
-  const factor = shortTimes(largest.estimate);
-  if (loser.wins.length === 1)
-    return [claim, `With ${rowsText([largest], leads)}, ${loser.title} is ${factor} as fast.`];
-  const exceptions = `${loser.title} is faster in ${loser.wins.length} cases`;
-  return [claim, `${exceptions}, and ${factor} as fast with ${rowsText([largest], leads)}.`];
+  const ranked = largestFirst(wins);
+  const ends = [ranked[0], ranked[ranked.length - 1]].map(({ tableRow }) => tableRow);
+  if (loser.wins.length === 0) return { sentences: [claim], cited: ends };
+  const [largest] = largestFirst(loser.wins);
+  const [factor, where] = [shortTimes(largest.estimate), rowsText([largest], leads)];
+  const exception =
+    loser.wins.length === 1
+      ? `With ${where}, ${loser.title} is ${factor} as fast.`
+      : `${loser.title} is faster in ${loser.wins.length} cases, and ${factor} as fast with ${where}.`;
+  return { sentences: [claim, exception], cited: [largest.tableRow, ...ends] };
+}
+
+function largestFirst(leads: readonly RowLead[]): RowLead[] {
+  return leads.toSorted((a, b) => b.estimate - a.estimate);
 }
 
 /** Says where a machine wins. Of several workloads, it names those in which it mostly does, and keeps only their wins. */
 function scopeOf(
   wins: readonly RowLead[],
-  all: readonly RowLead[],
+  { leads: all, leftOut }: Counted,
+  pair: readonly number[],
   nouns: string,
 ): { wins: readonly RowLead[]; scope: string } {
   if (wins.length <= MAX_NAMED_ROWS) return { wins, scope: `with ${rowsText(wins, all)}` };
   const share = wins.length === all.length ? `all ${all.length}` : `${wins.length} of the ${all.length}`;
+  const which = countedText(leftOut, pair);
   const groups = [...Map.groupBy(all, ({ group }) => group)];
-  if (groups.length === 1) return { wins, scope: `${nouns === 'cases' ? 'in' : 'with'} ${share} ${nouns}` };
+  if (groups.length === 1) {
+    // Other groups may have no speedups, as at a thread count that only one machine has.
+    const [[group]] = groups;
+    const inGroup = countedText(
+      leftOut.filter((row) => row.group === group),
+      pair,
+    );
+    const where = leftOut.some((row) => row.group !== group) ? ` in “${group}”` : '';
+    return { wins, scope: `${nouns === 'cases' ? 'in' : 'with'} ${share} ${nouns}${inGroup}${where}` };
+  }
   const won = groups.filter(([, own]) => 2 * own.filter((lead) => wins.includes(lead)).length > own.length);
   if (won.length === 0 || won.length === groups.length || won.length > MAX_NAMED_GROUPS)
-    return { wins, scope: `in ${share} cases` };
+    return { wins, scope: `in ${share} cases${which}` };
   const names = won.map(([name]) => name);
   const workloads = `the workload${names.length > 1 ? 's' : ''} ${listed(names.map((name) => `“${name}”`))}`;
+  const inWorkloads = countedText(
+    leftOut.filter(({ group }) => names.includes(group)),
+    pair,
+  );
   return {
     wins: wins.filter(({ group }) => names.includes(group)),
-    scope: nouns === 'cases' ? `in most cases of ${workloads}` : `with most ${nouns} in ${workloads}`,
+    scope: `${nouns === 'cases' ? 'in' : 'with'} most ${nouns}${inWorkloads} in ${workloads}`,
   };
+}
+
+/** Says which rows are counted, if the table has others: ` that both ran with the same code`. */
+function countedText(leftOut: readonly SpeedRow[], pair: readonly number[]): string {
+  if (leftOut.length === 0) return '';
+  const ofBoth = leftOut.filter(({ runs }) => pair.every((side) => runs[side].length > 0));
+  const conditions = new Set(ofBoth.map((row) => unmetCondition(row, pair)));
+  if (conditions.has(undefined)) return ' that can be compared';
+  return conditions.size > 0 ? ` that both ran with the same ${listed([...conditions].map(String))}` : ' that both ran';
+}
+
+function unmetCondition({ differs, runs }: SpeedRow, pair: readonly number[]): string | undefined {
+  const [own, other] = pair.map((side) => runs[side][0].cell.threads);
+  return own === other ? differs : 'number of threads';
 }
 
 function rowsText(rows: readonly RowLead[], all: readonly RowLead[]): string {

@@ -22,6 +22,15 @@ import type { FigureWithin, KeyRow } from './schema.ts';
 export const DIFFERS_MARK = '*';
 export const RANGES_NOTE = 'The ranges are 95 % confidence intervals.';
 
+/** `loop` is for versions on one machine, whose algorithms are meant to differ. */
+export type Difference = KeyRow['differs'] | 'loop';
+
+const DIFFERENCE_NAMES = {
+  code: 'versions of this algorithm or benchmark',
+  parameters: 'parameters',
+  loop: 'benchmark loops',
+};
+
 /** One piece of work on every side. */
 export interface SpeedRow extends RowName {
   /** Its name without marks, for sentences and files. */
@@ -30,6 +39,8 @@ export interface SpeedRow extends RowName {
   readonly bySide: readonly (ShownValue | null)[];
   /** The runs behind each side's value. */
   readonly runs: readonly (readonly Occurrence[])[];
+  /** What differs between the sides besides the subject of the comparison. The row's name then has a mark. */
+  readonly differs?: Difference;
   /** Absent unless two sides have a time for equal work. */
   readonly lead?: KeyRow | undefined;
 }
@@ -56,8 +67,10 @@ export function speedTable(
   { notes = [], background = [] }: TableNotes = {},
 ): SpeedTable {
   const { sides } = context;
-  const leads = rows.flatMap(({ lead }) => lead ?? []);
-  const reference = context.isSameMachine ? 0 : slowestSide(leads, sides.length);
+  const reference = Math.max(
+    0,
+    sides.findIndex(({ name }) => name === context.relativeTo),
+  );
   const pairs = rows.map(({ lead }) => sides.map((_, side) => lead && betweenSides(lead, side, reference)));
   const speedupColumns = sides.flatMap((own, side): ColumnValues[] => {
     if (pairs.every((ofRow) => ofRow[side] === undefined)) return [];
@@ -86,7 +99,7 @@ export function speedTable(
 }
 
 /** Returns the slowest of the sides that have the most times. */
-function slowestSide(leads: readonly KeyRow[], count: number): number {
+export function slowestSide(leads: readonly KeyRow[], count: number): number {
   const candidates = Array.from({ length: count }, (_, side) => {
     const logSpeeds = leads.flatMap(({ speed }) => (speed[side] ? Math.log(speed[side].estimate) : []));
     return { side, times: logSpeeds.length, logSpeed: sum(logSpeeds) };
@@ -150,13 +163,13 @@ function leadRules(pairs: readonly KeyRow[], context: Context): string[] {
   return sentences.filter((sentence) => sentence !== false);
 }
 
-export function markedName(name: string, row: Pick<KeyRow, 'differs'> | undefined): string {
+export function markedName(name: string, row: Pick<SpeedRow, 'differs'> | undefined): string {
   return row?.differs ? `${name} ${DIFFERS_MARK}` : name;
 }
 
-export function differenceLegend(differences: readonly KeyRow['differs'][]): string[] {
-  const kinds = [...new Set(differences)].filter(Boolean);
-  const names = kinds.map((kind) => (kind === 'code' ? 'versions of this algorithm or benchmark' : kind));
+export function differenceLegend(differences: readonly Difference[]): string[] {
+  const kinds = [...new Set(differences)].filter((kind) => kind !== undefined);
+  const names = kinds.map((kind) => DIFFERENCE_NAMES[kind]);
   return kinds.length > 0 ? [`${DIFFERS_MARK} The runs used different ${names.join(' or ')}.`] : [];
 }
 

@@ -92,6 +92,15 @@ export function strategyAnswer(all: readonly BestStrategy[], titles: readonly st
   return sentences.filter(Boolean).join(' ') + loss;
 }
 
+/** Returns the workload and the strategies that the answer names as its example, if it has one. */
+export function answerExample(all: readonly BestStrategy[]): { workload: BestStrategy; names: string[] } | undefined {
+  const { differs, inconclusive = [] } = Object.groupBy(all, ({ verdict }) => verdict);
+  const worst = costliestChoice(differs ?? inconclusive);
+  if (worst === undefined) return undefined;
+  const winners = measuredSides(worst.workload).map(({ fastest }) => fastest.name);
+  return { workload: worst.workload, names: [worst.best, worst.name, ...winners] };
+}
+
 function lackingSides(workload: BestStrategy, strategy: string): number[] {
   const lacks = ({ wrongChoices }: Winner): boolean =>
     wrongChoices.some(({ name, slowdown }) => name === strategy && slowdown === null);
@@ -134,11 +143,17 @@ interface WorstChoice {
   readonly isClear: boolean;
 }
 
-function worstChoice(workloads: readonly BestStrategy[], titles: readonly string[]): WorstChoice | undefined {
+function costliestChoice(
+  workloads: readonly BestStrategy[],
+): (Winner & WrongChoice & { readonly side: number; readonly workload: BestStrategy }) | undefined {
   const choices = workloads.flatMap((workload) =>
     measuredSides(workload).flatMap((own) => own.wrongChoices.map((wrong) => ({ ...own, ...wrong, workload }))),
   );
-  const worst = choices.sort(worstFirst).at(0);
+  return choices.sort(worstFirst).at(0);
+}
+
+function worstChoice(workloads: readonly BestStrategy[], titles: readonly string[]): WorstChoice | undefined {
+  const worst = costliestChoice(workloads);
   if (worst === undefined) return undefined;
   const { workload, side, name, best, isClear } = worst;
   const caveat = workload.differs ? `, with different ${workload.differs} on the machines` : '';

@@ -44,6 +44,19 @@ describeInBrowser('a comparison in a browser', (pages) => {
     );
   });
 
+  test('printing leaves the folds as they are, and prints no heading without its content', async () => {
+    const path = join(pages.folder(), 'paper.html');
+    const sides = ['epyc-kvm-2c', 'xeon-kvm-2c'].map((name) => referenceSide(name, new Set(['counters']))!);
+    writeFileSync(path, (await shownComparison(sides)).page());
+    await pages.visit(pathToFileURL(path).href, { bypassCSP: true }, async (page) => {
+      await page.click('#machines summary');
+      await page.emulateMedia({ media: 'print' });
+      await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+      const shown = ['#machines table', '#cases h2', '#cases h3'].map((part) => page.locator(part).first().isVisible());
+      expect(await Promise.all(shown)).toEqual([true, false, false]);
+    });
+  });
+
   test('the first screen has both machines, the answer and its bars', async () => {
     const path = join(pages.folder(), 'two-machines.html');
     const sides = ['xeon-kvm-2c', 'laptop.simulated'].map(

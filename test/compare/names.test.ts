@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { compareSides } from '../../src/compare/compare.ts';
 import { cellTable, trialTable } from '../../src/compare/csv.ts';
-import { sideTitles } from '../../src/compare/names.ts';
+import { haveUnclearNames, sideTitles } from '../../src/compare/names.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
 import { screenTitle } from '../../src/compare/words.ts';
 import { seriesRun } from './series.ts';
@@ -33,11 +33,31 @@ test.for([
   ['zen3\\ringbuf.json zen5\\ringbuf.json', 'zen3,zen5'],
   ['mine/ringbuf.json epyc-kvm-2c', 'mine,epyc-kvm-2c'],
   ['reports/ringbuf/ID.json epyc-kvm-2c', 'AMD EPYC,epyc-kvm-2c'],
-  ['/home/ann/ringbuf.json /home/ann/new.json', 'ringbuf,new'],
+  ['/home/ann/ringbuf.json /home/ann/new.json', 'AMD EPYC,new'],
+  ['reports/ringbuf epyc-kvm-2c', 'AMD EPYC,epyc-kvm-2c'],
+  ['reports/suite epyc-kvm-2c', 'AMD EPYC,epyc-kvm-2c'],
   ['reports/ringbuf/ID.json reports/ringbuf/ID.json', 'AMD EPYC 1,AMD EPYC 2'],
 ])('equal CPUs in %s are called %s', ([paths, names]) => {
   const sides = paths.split(' ').map((path) => side(path));
   expect(sideTitles(sides, false).join()).toBe(names);
+});
+
+test.for([
+  ['ringbuf.json new.json', 'ringbuf,new', false],
+  ['reports/ringbuf old', 'run,old', true],
+] as const)('the versions in %s are called %s', ([paths, names, isUnclear]) => {
+  const sides = paths.split(' ').map((path) => side(path));
+  const titles = sideTitles(sides, true);
+  expect([titles.join(), haveUnclearNames(sides, titles)]).toEqual([names, isUnclear]);
+});
+
+test.for([
+  ['reports/ringbuf', 'AMD EPYC', true],
+  ['reports/ringbuf', 'Apple M2', false],
+  ['mine.json', 'AMD EPYC', false],
+] as const)('beside an EPYC, %s of an %s has an unclear name: %s', ([path, model, isUnclear]) => {
+  const sides = [side(path, model), side('epyc-kvm-2c')];
+  expect(haveUnclearNames(sides, sideTitles(sides, false))).toBe(isUnclear);
 });
 
 test('the machines of one folder are named by their own folders, and only if their names are equal', () => {

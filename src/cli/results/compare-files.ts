@@ -13,6 +13,7 @@ import { rejectForeign, updateFile, writeMarked, writeWhole } from '../../io/wri
 import { writePage } from '../../io/write-page.ts';
 import { drawSeriesSlide } from '../../report/charts/series-slide.ts';
 import { hasCanvas } from '../../report/charts/slide.ts';
+import { BYTE_ORDER_MARK } from '../../results/format/csv.ts';
 import { toCaller } from '../terminal/caller-folder.ts';
 import type { TextOutput } from '../terminal/output-text.ts';
 
@@ -26,19 +27,22 @@ export function writeAnswer(output: TextOutput, folder: string, answer: Answer):
   const earlierSlide = originOf(slidePath, PICTURE);
   // The user's own picture of that name, such as a screenshot, must not fail the comparison.
   const slide = hasCanvas() && earlierSlide !== 'foreign' ? mainSlide(main, answer) : undefined;
-  if (slide) {
-    writeMarked(slidePath, drawSeriesSlide(slide), PICTURE);
+  const picture = slide && drawSeriesSlide(slide);
+  const csv = [BYTE_ORDER_MARK, ...mainCsv(main, answer)].join('');
+  const downloads = { table: FILES.table, tableChecksum: checksumOf(csv), ...(slide && { slide: FILES.slide }) };
+  const page = renderComparison(answer, downloads);
+
+  if (picture) {
+    writeMarked(slidePath, picture, PICTURE);
     output.line(`Slide:  ${toCaller(slidePath)}`);
   } else if (earlierSlide === 'unedited') {
     // It would pass for the slide of this comparison.
     rmSync(slidePath);
   }
-  const csv = [...mainCsv(main, answer)].join('');
   if (hasChecksumIn(tablePath, pagePath)) updateFile(tablePath, csv);
   else writeWhole(tablePath, csv);
   output.line(`Table:  ${toCaller(tablePath)}`);
-  const downloads = { table: FILES.table, tableChecksum: checksumOf(csv), ...(slide && { slide: FILES.slide }) };
-  writeComparisonPage(output, folder, renderComparison(answer, downloads));
+  writeComparisonPage(output, folder, page);
 }
 
 export function writeComparisonPage(output: TextOutput, folder: string, page: string): void {

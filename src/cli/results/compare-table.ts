@@ -1,5 +1,6 @@
 /** Prints the tables of a comparison, with as many of their confidence intervals as the terminal has room for. */
 import { RANGES_NOTE } from '../../compare/speed-table.ts';
+import { NO_BREAK_SPACE, withUnbrokenNames } from '../../compare/unbroken-names.ts';
 import { hasRoomForNames, renderOverviewTable } from '../../report/terminal/overview-table.ts';
 import { fitsBelowTable, noteParagraphs, screenTables } from '../../report/terminal/screen-tables.ts';
 import { captionWithNotes, withColumns } from '../../results/values/overview-table.ts';
@@ -7,13 +8,13 @@ import { type ShownTable, withIntervals } from '../../results/values/shown-table
 import { paragraph, type TextOutput } from '../terminal/output-text.ts';
 
 export function printTable(output: TextOutput, table: ShownTable): void {
-  printParts(output, fittedParts(table, output.columns), [captionWithNotes(table)]);
+  printParts(output, fittedParts(withUnbrokenNames(table), output.columns), [captionWithNotes(table)]);
 }
 
 /** Prints the table as the default screen shows it. */
 export function printScreenTable(output: TextOutput, whole: ShownTable): void {
   const [{ table, notes }] = screenTables([whole]);
-  const parts = fittedParts(table, output.columns);
+  const parts = fittedParts(withUnbrokenNames(table), output.columns);
   const hasRanges = parts.some((part) => part.hasIntervals) && fitsBelowTable([...notes, RANGES_NOTE]);
   printParts(output, parts, noteParagraphs(hasRanges ? [...notes, RANGES_NOTE] : notes));
 }
@@ -24,7 +25,8 @@ interface Part {
 }
 
 function printParts(output: TextOutput, parts: readonly Part[], notes: readonly string[]): void {
-  for (const line of parts.flatMap(({ table }) => renderOverviewTable(table, output).split('\n'))) output.line(line);
+  for (const line of parts.flatMap(({ table }) => renderOverviewTable(table, output).split('\n')))
+    output.line(line.replaceAll(NO_BREAK_SPACE, ' '));
   for (const text of notes.filter(Boolean)) paragraph(output, text, 'dim');
   output.line();
 }

@@ -14,6 +14,7 @@ import type { Command } from '../terminal/command.ts';
 import { EXIT } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import { paragraph } from '../terminal/output-text.ts';
+import { withoutInterruption } from '../terminal/without-interruption.ts';
 import { writableFolder } from '../terminal/writable-folder.ts';
 import { historyOf, SAME_MACHINE } from './history.ts';
 
@@ -33,7 +34,8 @@ async function run(args: Arguments): Promise<number> {
       `Expected two runs or series of a lab on one machine, found fewer: ${sides.length > 1 ? 'merge the machines with --same-machine' : 'name a folder with more runs. A series (--runs) is one point'}.`,
     );
   const page = join(writableFolder(fromCaller(args.text('out') ?? REPORTS)), 'trend.html');
-  writePage(page, renderTrend(trend));
+  const content = renderTrend(trend);
+  await withoutInterruption(() => writePage(page, content));
   const output = new Output(false, new AbortController());
   const { title, head, rows } = trendTable(trend);
   paragraph(output, title, 'bold');

@@ -9,6 +9,7 @@ import { summarize } from '../../results/values/summary.ts';
 import { workloadsOf } from '../../results/values/workloads.ts';
 import type { ComparedLab } from '../layouts.ts';
 import type { LabComparison } from '../schema.ts';
+import { withUnbrokenNames } from '../unbroken-names.ts';
 import { sideLabel } from '../words.ts';
 
 /** With more machines, the table of winners stands alone. */
@@ -17,7 +18,7 @@ const WINNER_NOTE =
   '≠ marks a workload whose best strategy differs between the machines, and a frame marks each machine’s winner.';
 
 export function renderWithIntervals(table: ShownTable): Html {
-  return renderTable(withIntervals(table));
+  return renderTable(withUnbrokenNames(withIntervals(table)));
 }
 
 /** Renders the lab's shaded table once for each machine, with equal rows and columns, if it has one. */

@@ -18,7 +18,7 @@ import {
 
 export interface SeriesSlide {
   readonly headline: string;
-  /** Each of its columns is a series. */
+  /** Each of its columns is a series. Its framed values are written in bold. */
   readonly table: ShownTable;
   readonly notes: readonly string[];
 }
@@ -115,7 +115,14 @@ function drawPanel(
       const y = top + (names.indexOf(row.name) + 0.5) * rowPx + (series - (count - 1) / 2) * barPx;
       const bar = bars.get(row)?.[series];
       const end = bar ? drawBar(context, bar, series, [left, y, longestPx, barPx]) + LABEL_GAP_PX : left;
-      write(context, text, end, y, style, left + width - end);
+      write(
+        context,
+        text,
+        end,
+        y,
+        row.styles?.[series]?.isFramed ? { ...style, colour: INK, weight: 600 } : style,
+        left + width - end,
+      );
     }
 }
 

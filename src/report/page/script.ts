@@ -16,7 +16,9 @@ document.addEventListener('click', ({ target }) => {
 });
 
 addEventListener('beforeprint', () => {
-  for (const details of document.querySelectorAll<HTMLDetailsElement>('details:not([open])')) {
+  // A page with many long folds says in its style sheet that it prints only the open ones.
+  const opensFolds = getComputedStyle(document.documentElement).getPropertyValue('--print-folds') !== 'open-only';
+  for (const details of opensFolds ? document.querySelectorAll<HTMLDetailsElement>('details:not([open])') : []) {
     details.dataset.closed = '';
     details.open = true;
   }

@@ -69,3 +69,15 @@ test('Markdown opens with the answer', async () => {
 test('given a report, it asks for the result file', async () => {
   await expect(compared(['a.json', 'report.html'])).rejects.toThrow(/HTML.*\.json/);
 });
+
+test('a comparison that fails writes no table', async () => {
+  const folder = temporaryFolder(FILES);
+  const words = [join(folder, 'a.json'), join(folder, 'b.json'), '--out', join(folder, 'out')];
+  await expect(outputOf(compare, ...words, '--fail-on', 'regression')).rejects.toThrow('runs of one machine');
+  expect(globSync('out/*', { cwd: folder })).toEqual([]);
+});
+
+test('of a folder whose results are all invalid, it says what is wrong', async () => {
+  const folder = temporaryFolder({ 'cut.json': FILES['a.json'].slice(0, 5000) });
+  await expect(outputOf(compare, folder, folder)).rejects.toThrow(/cut\.json: .*cut off/);
+});

@@ -1,0 +1,57 @@
+/** Chooses the rows of the main table for a slide, which has less room than the page. */
+
+import type { Opening } from './opening.ts';
+import type { SpeedRow } from './speed-table.ts';
+import type { ShownStrategy } from './strategy-table.ts';
+import { answerExample, measuredSides, namedTies } from './strategy-words.ts';
+
+/** More bars cannot be read from the back of a room. */
+const MAX_BARS_PER_PANEL = 30;
+const MAX_PANELS = 6;
+
+/** Returns the rows that the answer is about, and as many others as fit, in the table's order. */
+export function slideRows<Row extends SpeedRow>(rows: readonly Row[], opening: Opening, sides: number): Row[] {
+  const workloads = shownWorkloads(opening);
+  const example = answerExample(workloads);
+  const inExample = workloads.filter((workload) => workload === example?.workload);
+  const named = (own: readonly ShownStrategy[], namesIn: (workload: ShownStrategy) => readonly string[]): Row[] =>
+    own.flatMap((workload) =>
+      namesIn(workload).flatMap((name) => rows.filter((row) => row.label === name && isIn(workload, row))),
+    );
+  const ranked = [
+    ...named(inExample, () => example?.names ?? []),
+    ...named(workloads, namedTies),
+    ...named(workloads, (workload) => measuredSides(workload).map(({ fastest }) => fastest.name)),
+  ];
+  // The headline stands on the slide, so its rows choose the panels before the other winners do.
+  const forPanels = [...named(inExample, () => example?.names ?? []), ...opening.cited, ...ranked, ...rows];
+  const groups = firstDistinct(forPanels, ({ group }) => group, MAX_PANELS);
+  const inPanels = [...ranked, ...opening.cited, ...rows].filter(({ group }) => groups.has(group));
+  const labels = firstDistinct(inPanels, ({ label }) => label, Math.max(1, Math.floor(MAX_BARS_PER_PANEL / sides)));
+  return rows.filter(({ group, label }) => groups.has(group) && labels.has(label));
+}
+
+/** Returns whether the page names this row's strategy as the fastest of its workload on a side. */
+export function isFastestOn(side: number, row: SpeedRow, opening: Opening): boolean {
+  return shownWorkloads(opening).some(
+    (workload) => workload.sides[side]?.fastest.name === row.label && isIn(workload, row, [side]),
+  );
+}
+
+/** The main table of several labs has no strategies. */
+function shownWorkloads({ table, labs }: Opening): readonly ShownStrategy[] {
+  return table === undefined ? [] : labs[0].workloads;
+}
+
+function isIn(workload: ShownStrategy, { runs }: SpeedRow, sides: readonly number[] = [...runs.keys()]): boolean {
+  return sides.some((side) =>
+    runs[side].some(
+      ({ cell }) =>
+        cell.threads === workload.sides[side]?.threads && workload.entries.some(({ row }) => row.cell.id === cell.id),
+    ),
+  );
+}
+
+function firstDistinct<Key>(rows: readonly SpeedRow[], keyOf: (row: SpeedRow) => Key, count: number): Set<Key> {
+  return new Set([...new Set(rows.map(keyOf))].slice(0, count));
+}

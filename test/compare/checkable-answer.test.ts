@@ -1,0 +1,97 @@
+/** The headline, the tables, the slide and the CSV file of a comparison agree with each other. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { writeAnswer } from '../../src/cli/results/compare-files.ts';
+import { type Answer, answerFor } from '../../src/compare/answer.ts';
+import { mainCsv } from '../../src/compare/main-csv.ts';
+import { mainSlide } from '../../src/compare/main-slide.ts';
+import { mainTable } from '../../src/compare/main-table.ts';
+import type { Side } from '../../src/compare/read-sides.ts';
+import type { Cell, LabResult } from '../../src/results/format/schema.ts';
+import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';
+import { temporaryFolder } from '../temporary-folder.ts';
+import { onMachines, shownComparison } from './lab-screens.ts';
+import { series } from './series.ts';
+
+const rings = await plannedFor(['ringbuf']);
+const locks = await plannedFor(['locks'], { coresPerL3: 2 }, ['--pin', 'cores']);
+const ringRun = (usualNs: number, ns: Record<string, number> = {}) =>
+  concludedFrom(rings, (name) => ns[name] ?? usualNs);
+const slideOf = (answer: Answer) => mainSlide(mainTable(answer), answer)!;
+
+function withOtherCode(run: LabResult, subject: string) {
+  const changed = (cell: Cell) => ({ ...cell, subjectCodeHash: 'other', usedCode: undefined });
+  return { ...run, cells: run.cells.map((cell) => (cell.subject === subject ? changed(cell) : cell)) };
+}
+
+test('the slide of five machines keeps the fastest lock, which is late in the table, and marks it', async () => {
+  const runs = [1, 2, 3, 4, 5].map((factor) =>
+    concludedFrom(locks, (name) => factor * (name === 'adaptive' ? 10 : 100)),
+  );
+  const { answer, table } = await onMachines(...runs);
+  const { rows } = slideOf(answer).table;
+  expect(rows.length).toBeLessThan(table!.rows.length);
+  const marked = rows.filter(({ styles }) => styles!.some(({ isFramed }) => isFramed));
+  expect(new Set(marked.map(({ name }) => name))).toEqual(new Set(['adaptive']));
+});
+
+test('the slide of five machines keeps the exception that its headline names', async () => {
+  const others = [60, 70, 80].map((ns) => ringRun(ns));
+  const { table } = await onMachines(ringRun(100), ringRun(25));
+  const last = table!.rows.at(-1)!.label;
+  const exception = ringRun(10, { [table!.rows.at(-1)!.runs[0][0].cell.subject]: 400 });
+  const slide = slideOf((await onMachines(ringRun(100), exception, ...others)).answer);
+  expect(slide.headline).toContain(last);
+  expect(slide.table.rows.map(({ name }) => name)).toContain(last);
+});
+
+test('the headline says which rings it counts', async () => {
+  const faster = ringRun(25);
+  const lacking = { ...faster, cells: faster.cells.filter(({ subject }) => subject !== 'mpmc-mutex') };
+  const leadWith = async (run: LabResult) => (await onMachines(ringRun(100), run)).paragraphs[0];
+  expect(await leadWith(faster)).toMatch(/with all \d+ rings\.$/);
+  expect(await leadWith(lacking)).toMatch(/with all \d+ rings that both ran\.$/);
+  expect(await leadWith(withOtherCode(faster, 'mpmc-mutex'))).toMatch(/rings that both ran with the same code\.$/);
+});
+
+test('a changed benchmark loop is marked on the slide and in the CSV file of two versions', async () => {
+  const withLoop = (side: Side, scenarioCodeHash: string) => ({
+    ...side,
+    runs: side.runs.map((run) => {
+      const cells = run.record.cells.map((cell) => ({
+        ...cell,
+        subjectCodeHash: 'a',
+        scenarioCodeHash,
+        usedCode: undefined,
+      }));
+      return { ...run, record: { ...run.record, cells } };
+    }),
+  });
+  const answer = await answerFor(['old', 'newer'].map((name) => withLoop(series({ name, runs: 1 }), name)));
+  const { table, notes } = slideOf(answer);
+  expect(table.rows[0].name).toMatch(/\*$/);
+  expect(notes[0]).toContain('different benchmark loops');
+  expect([...mainCsv(mainTable(answer), answer)][1]).toMatch(/,loop\n$/);
+});
+
+test('all tables refer to one machine, although each machine is the slower one somewhere', async () => {
+  const { table } = await onMachines(ringRun(100), ringRun(25));
+  const inFirstTable = new Set(table!.rows.map(({ runs }) => runs[0][0].cell.id));
+  const mixed = concludedFrom(rings, (_, { id }) => (inFirstTable.has(id) ? 25 : 400));
+  const { labs, comparison, page } = await onMachines(ringRun(100), mixed);
+  expect(labs[0].tables.length).toBeGreaterThan(1);
+  expect(new Set(labs[0].tables.map(({ reference }) => reference))).toEqual(new Set([0]));
+  expect(comparison.relativeTo).toBe('A');
+  expect(new Set(page().match(/over m\d/g))).toEqual(new Set(['over m0']));
+});
+
+test('a short name with a space is not broken in a head, and the CSV file has a byte-order mark', async () => {
+  const { answer } = await onMachines(ringRun(100), ringRun(25), ringRun(50));
+  const named = await shownComparison(answer.sides.map((side, at) => ({ ...side, givenName: `Zen ${at + 3}` })));
+  for (let columns = 40; columns <= 100; columns += 4)
+    expect(named.tableLines(columns).filter((line) => /Zen {2}|Zen [^\d]| {2}Zen$/.test(line))).toEqual([]);
+  const folder = temporaryFolder();
+  writeAnswer({ columns: 80, colour: false, line() {} }, folder, named.answer);
+  expect(readFileSync(join(folder, 'comparison.csv'), 'utf8')).toMatch(/^\ufefftable,/);
+});
