@@ -1,5 +1,5 @@
 /** Explores a planned program to the extent that its plan requires, and decides whether it passes. */
-import type { Exploration } from './explore/exploration.ts';
+import type { Exploration, FailureKind } from './explore/exploration.ts';
 import { type ExploreOptions, explore } from './explore/explore.ts';
 import type { Planned } from './plan.ts';
 import type { Sources } from './program.ts';
@@ -30,10 +30,21 @@ const PCT_DEPTH = 3;
 const SURE = 9.21;
 const MOST_EXECUTIONS = 60_000;
 
+const WITHOUT_PROGRESS: readonly FailureKind[] = ['not-lock-free', 'livelock', 'deadlock', 'lost-wake-up'];
+
 export function examine(planned: Planned, options: ExamineOptions): Examined {
   const { schedule } = options;
-  const exploration = schedule ? repeat(planned, schedule, options) : exploreAll(planned, options);
+  const found = schedule ? repeat(planned, schedule, options) : exploreAll(planned, options);
+  const exploration = withViolatedClaim(planned, found);
   return { exploration, complaint: complaintOf(planned, exploration) };
+}
+
+/** Names the descriptor's entry that has promised progress, if the failure is a lack of it. */
+function withViolatedClaim({ claim, lockFree }: Planned, exploration: Exploration): Exploration {
+  const { failure } = exploration;
+  if (claim === undefined || !lockFree || !failure || !WITHOUT_PROGRESS.includes(failure.kind)) return exploration;
+  const sentence = `${failure.sentence} This violates ${claim} in the descriptor, which promises that these calls finish even if another thread stops.`;
+  return { ...exploration, failure: { ...failure, sentence } };
 }
 
 function exploreAll(planned: Planned, options: ExamineOptions): Exploration {
@@ -96,12 +107,13 @@ function pct({ program }: Planned, { seed }: ExamineOptions): ExploreOptions['st
 }
 
 function complaintOf(
-  { expects, demands, maySample }: Planned,
+  { expects, demands, maySample, claim }: Planned,
   { verdict, failure, bound }: Exploration,
 ): string | null {
   if (expects.length > 0) {
     if (failure && expects.includes(failure.kind)) return null;
-    return `expected ${expects.join(' or ')}, found ${failure?.kind ?? 'no failure'}`;
+    const reason = claim === undefined ? '' : ` because of ${claim} in the descriptor`;
+    return `expected ${expects.join(' or ')}${reason}, found ${failure?.kind ?? 'no failure'}`;
   }
   if (failure) return failure.sentence;
   if (verdict === 'exhaustive') return null;

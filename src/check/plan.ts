@@ -20,6 +20,8 @@ export interface Planned {
   readonly crashes?: 1;
   /** Require lock-freedom: no cycles, and no thread sleeps. */
   readonly lockFree?: true;
+  /** The entry of the descriptor that promises `lockFree`, or that declares `expects`: `progress: 'lock-free'`. */
+  readonly claim?: string;
 }
 
 /**
@@ -32,7 +34,9 @@ export interface Draft extends Judged {
 }
 
 /** How a program is explored, and with which result. */
-export interface Judged extends Partial<Omit<Planned, 'program'>> {
+export interface Judged extends Partial<Omit<Planned, 'program' | 'claim'>> {
+  /** The descriptor's field that makes the `claim`. With `lockFree`, the default is `progress`, unless that is `blocking`. */
+  readonly claimedBy?: string;
   readonly tier: Planned['tier'];
 }
 

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { inspect } from 'node:util';
 import { sourcePath } from '../io/paths.mjs';
 import type { FoundSubject } from '../kernel/registry.ts';
 import type { Draft, Planned, PlanPrograms } from './plan.ts';
@@ -21,14 +22,16 @@ export async function programsFor(subject: FoundSubject): Promise<readonly Plann
 }
 
 /** Adds what a draft leaves out. */
-function complete({ path, spec }: FoundSubject, { program, ...judged }: Draft): Planned {
+function complete({ path, spec }: FoundSubject, { program, claimedBy, ...judged }: Draft): Planned {
   // With spurious wake-ups, threads would never stay asleep.
   const maySleep = 'waiting' in spec && spec.waiting !== 'spin' && !judged.expects?.includes('deadlock');
+  const field = claimedBy ?? (judged.lockFree && spec.progress !== 'blocking' ? 'progress' : undefined);
   return {
     demands: 'exhaustive',
     expects: [],
     ...(maySleep && { spurious: true }),
     ...judged,
+    ...(field !== undefined && { claim: `${field}: ${inspect(Reflect.get(spec, field))}` }),
     program: { privateWords: 0, ...program, driver: driver(program.driver ?? spec.kind), subject: path },
   };
 }

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { examine } from '../../src/check/examine.ts';
 import type { Planned } from '../../src/check/plan.ts';
 import { structure } from '../../src/check/programs/_settings.ts';
 import { programsFor } from '../../src/check/programs-for.ts';
@@ -30,6 +31,23 @@ test('every subject has programs, or a sentence that says why not', () => {
     else expect(plans.length, spec.name).toBeGreaterThan(0);
   }
   expect(explored.length).toBeGreaterThan(40);
+});
+
+test('a failure to make progress names the field of the descriptor that has promised it', async () => {
+  const locked = subjects.find(({ spec }) => spec.name === 'mpmc-mutex')!;
+  const complaintsWith = async (fields: object) => {
+    const plans = (await programsFor({ ...locked, spec: { ...locked.spec, ...fields } })) as Planned[];
+    const planned = plans.find(({ lockFree, tier }) => lockFree && tier === 'quick')!;
+    return examine(planned, { seed: 1 }).complaint;
+  };
+  expect(await complaintsWith({ refusals: 'in-flight' })).toContain("refusals: 'in-flight'");
+  expect(await complaintsWith({ progress: 'lock-free' })).toContain("progress: 'lock-free'");
+});
+
+test('every claim that a program tests is an entry of the descriptor', () => {
+  const claims = explored.flatMap(({ plans }) => plans.flatMap(({ claim }) => claim ?? []));
+  expect(claims.length).toBeGreaterThan(0);
+  expect(claims.filter((claim) => claim.endsWith('undefined'))).toEqual([]);
 });
 
 test('every driver is in the kernel dialect', async () => {

@@ -228,13 +228,12 @@ class Search {
     if (isNew) this.#grow(id);
     if (from >= 0) this.#graph?.step(from, id, choice);
     if (!isNew && this.#isOnPath[id] === 1 && this.#options.lockFree) {
-      const sentence =
-        'Threads can run forever without finishing an operation, although the algorithm claims to be lock-free.';
+      const sentence = 'Threads can run forever without finishing an operation, which is not lock-free.';
       this.#fail({ kind: 'not-lock-free', sentence, threads: [] });
       return false;
     }
     if (isNew && this.#options.lockFree && this.#sleeps()) {
-      const sentence = 'A thread sleeps, although the algorithm claims to be lock-free.';
+      const sentence = 'A thread sleeps, which is not lock-free.';
       this.#fail({ kind: 'not-lock-free', sentence, threads: [] });
       return false;
     }

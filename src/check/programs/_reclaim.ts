@@ -47,7 +47,7 @@ function throughTheDead(subject: Subject, setting: Setting): Draft[] {
   const { copies, writersWaitFor } = subject.spec;
   if (writersWaitFor === 'readers') return [];
   const writes = writersWaitFor === 'place' ? copies(2) - 1 : copies(2) + 1;
-  const way: Judged = { tier: 'quick', demands: 'exhaustive', crashes: 1, lockFree: true };
+  const way: Judged = { tier: 'quick', demands: 'exhaustive', crashes: 1, lockFree: true, claimedBy: 'writersWaitFor' };
   return [named('the reader may crash', planned(subject, setting, way, [['R0'], times(writes, 'W1')]), { 1: 0 })];
 }
 

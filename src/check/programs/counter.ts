@@ -107,7 +107,10 @@ function planned({ spec }: Subject, setting: Setting, tier: Tier, program: Core)
       name: `${program.name}${setting.note}`,
     },
     tier,
-    expects: spec.updates === 'lossy' ? ['race', 'not-linearizable', 'wrong-at-the-end'] : [],
+    ...(spec.updates === 'lossy' && {
+      expects: ['race', 'not-linearizable', 'wrong-at-the-end'],
+      claimedBy: 'updates',
+    }),
     ...(spec.progress === 'blocking' ? { spurious: true } : {}),
   };
 }

@@ -25,7 +25,13 @@ const RESULTS: Readonly<Record<number, string>> = {
 const plan: PlanPrograms<LockSpec> = (subject) => {
   const { spec } = subject;
   if (spec.sharedBy === 1)
-    return [sections(subject, [1, 1], PLAIN, { ...QUICK, expects: ['race', 'not-linearizable', 'wrong-at-the-end'] })];
+    return [
+      sections(subject, [1, 1], PLAIN, {
+        ...QUICK,
+        expects: ['race', 'not-linearizable', 'wrong-at-the-end'],
+        claimedBy: 'sharedBy',
+      }),
+    ];
   const settings = settingsOf(spec, 1);
   return [
     ...settings.map((setting) => sections(subject, [2, 2], setting, QUICK)),

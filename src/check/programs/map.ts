@@ -106,7 +106,7 @@ function besideTheDead(make: Make): Draft[] {
     make(PLAIN, QUICK, writes, [get('A'), get('A')]),
     make(PLAIN, QUICK, writes, [remove('A'), get('A')]),
     make(PLAIN, FULL, writes, [get('A')], [get('A'), remove('A')]),
-  ].map((made): Draft => ({ ...made, crashes: 1, lockFree: true }));
+  ].map((made): Draft => ({ ...made, crashes: 1, lockFree: true, claimedBy: 'reads' }));
 }
 
 function planned(

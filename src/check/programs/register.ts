@@ -70,7 +70,7 @@ function readersOfTheDead(subject: Subject, setting: Setting): Draft {
     startsAfter: { 1: 0 },
     model: modelOf(subject.spec),
   });
-  return { ...made, crashes: 1, lockFree: true };
+  return { ...made, crashes: 1, lockFree: true, claimedBy: 'readersMeetWriter' };
 }
 
 /**
@@ -118,7 +118,7 @@ function planned(
       name: `${program.name}${setting.note}`,
     },
     ...judged,
-    expects: spec.values === 'torn' ? ['not-linearizable'] : [],
+    ...(spec.values === 'torn' && { expects: ['not-linearizable'], claimedBy: 'values' }),
     ...(spec.progress === 'blocking' ? { spurious: true } : { crashes: 1, lockFree: true }),
   };
 }

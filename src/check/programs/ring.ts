@@ -234,7 +234,7 @@ function halfDone(subject: Subject): Draft {
     threads,
     model,
   });
-  return { ...made, crashes: 1, lockFree: true };
+  return { ...made, crashes: 1, lockFree: true, claimedBy: 'refusals' };
 }
 
 /**
