@@ -12,7 +12,7 @@ import { type AtBothDistances, distanceEffects, MIN_TRIALS_FOR_RATIO } from './d
 import { Findings, rowWithId } from './findings.ts';
 import type { Entry, Part, TableSpec } from './overview.ts';
 import type { Grid } from './overview-grid.ts';
-import { columnName, countIn, tableOf } from './overview-tables.ts';
+import { columnName, countIn, countText, tableOf } from './overview-tables.ts';
 import { COST, SPEED } from './quantities.ts';
 
 /** @param grid - the first table. */
@@ -57,11 +57,12 @@ function atBothDistances({ spec, columns, rows }: Grid, other: Findings, isNear:
 }
 
 /** A head such as `16` needs its parameter's name, because it no longer stands below the table's title. */
-function workloadName(found: Findings, spec: TableSpec, part: Part, { row: { cell } }: Entry): string | undefined {
+function workloadName(found: Findings, spec: TableSpec, part: Part, { row: { cell } }: Entry): string {
   if (spec.byThreads && !spec.columns?.includes(part))
     return counted(countIn(spec, cell), singular(spec.countedBy ?? 'threads'));
   const swept = Object.entries(part.params ?? {}).find(([name]) => paramValue(name, cell.params[name]) === part.name);
-  return swept ? paramText(swept[0], cell.params[swept[0]]) : columnName(found, part, cell);
+  if (swept) return paramText(swept[0], cell.params[swept[0]]);
+  return columnName(found, part, cell) ?? countText(found, spec, cell);
 }
 
 function entryIn(other: Findings, entry: Entry): Entry | undefined {
