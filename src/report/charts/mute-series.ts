@@ -44,7 +44,7 @@ export function muteSeries(result: ViewResult, summary: SectionSummary, record: 
   return { ...result, chart: { ...chart, data: { ...chart.data, datasets: [...coloured, ...grey] } } };
 }
 
-/** Those of the section's finding, the baseline, then the fastest. */
+/** The user's own algorithms, those of the section's finding, the baseline, then the fastest. */
 function namesByImportance(summary: SectionSummary, record: LabResult): string[] {
   const { section, rows, baseline } = summary;
   const ids = sectionFindings(record, section)
@@ -52,5 +52,8 @@ function namesByImportance(summary: SectionSummary, record: LabResult): string[]
     .flatMap(({ cells }) => cells);
   const spoken = ids.flatMap((id) => rows.filter(({ cell }) => cell.id === id));
   const fastest = rows.toSorted((a, b) => (b.x ?? 0) - (a.x ?? 0) || (a.perOpNs ?? Infinity) - (b.perOpNs ?? Infinity));
-  return [...spoken, ...(baseline ? [baseline] : []), ...fastest].map((row) => cellName(row, summary, 'parameter'));
+  const own = rows.filter(({ cell }) => record.request.choice.mine?.includes(cell.subject));
+  return [...own, ...spoken, ...(baseline ? [baseline] : []), ...fastest].map((row) =>
+    cellName(row, summary, 'parameter'),
+  );
 }

@@ -22,8 +22,8 @@ export function seriesColour(index: number): string {
   return `var(${seriesColourName(index)})`;
 }
 
-/** The most distinct first. Colour 6 is too close to others, and 7 is that of the whiskers. */
-const ALGORITHM_PALETTE: readonly number[] = [1, 2, 3, 4, 8, 5, 12, 9, 10, 11, 13];
+/** The most distinct first. Colour 6 is too close to others, 7 is that of the whiskers, and 13 looks like a greyed line. */
+const ALGORITHM_PALETTE: readonly number[] = [1, 2, 3, 4, 8, 5, 12, 9, 10, 11];
 export const ALGORITHM_COLOURS = ALGORITHM_PALETTE.length;
 
 /** @param style - of a row (row-styles.ts). */
