@@ -165,7 +165,7 @@ describe('the page', async () => {
   const planned = await plannedFor(['locks', '--backend', 'wasm'], { coresPerL3: 2 }, ['--pin', 'cores']);
   const run = (best: string) =>
     concludedFrom(planned, (name, { id }) => (name === (id.includes('protected-data') ? best : 'tas') ? 1e6 : 3e6));
-  const boardsOf = (shown: Shown) => shown.page().match(/<figure class="board">.*?<\/figure>/gs) ?? [];
+  const boardsOf = (shown: Shown) => shown.page().match(/<figure class="board".*?<\/figure>/gs) ?? [];
   const textsOf = (board: string, pattern: RegExp) =>
     [...board.matchAll(pattern)].map(([, text]) => text.replaceAll(/<[^>]*>/g, '').trim());
 

@@ -28,7 +28,7 @@ const sentencesOf = (record: LabResult) => takeawaysOf(record).map(findingText).
 
 test('the page has the headline’s table, then the ladder of rings, and calls postMessage by one name', async () => {
   const page = await renderPage(singles, { fileName: 'run.json', sha256: '' });
-  const tables = page.match(/<figure class="screen">.*?<\/figure>/gs) ?? [];
+  const tables = page.match(/<figure class="screen".*?<\/figure>/gs) ?? [];
   const [programs, ladder] = tables.map((table) => [...table.matchAll(/"row"><b>(.*?)<\/b>/g)].map(([, name]) => name));
   expect(ladder.slice(0, 5)).toEqual([
     'spsc-lamport',

@@ -31,7 +31,7 @@ const locks = runOf('locks', (subject) => TIMES[subject] ?? 100);
 
 test('a cell has its time, and a shade that depends on the ratio but not on the noise', () => {
   const { text } = renderScoreboard(locks, boardOf(locks)!, new FirstMention([]));
-  const row = text.split('<tr>').find((line) => line.includes('tight loop'))!;
+  const row = text.split('<tr>').findLast((line) => line.includes('tight loop</a>'))!;
   const cells = [...row.matchAll(/<td class="\w+ shade-(\d).*?>([^<>]+)<\/a>/g)];
   expect(Object.fromEntries(cells.map(([, shade, time]) => [time, Number(shade)]))).toEqual({
     '98 ns': 0,

@@ -41,7 +41,7 @@ export async function saveRun(out: string, record: AnyRun): Promise<Saved> {
   try {
     updateFile(result, textOf(record));
     saved.result = result;
-    saved.report = await writeReport(result, record);
+    saved.report = await writeReport(result, record, dirname(out));
     if (existsSync(slidePath(result))) saved.slide = slidePath(result);
     writeIndex(dirname(out));
   } catch (error) {

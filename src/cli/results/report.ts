@@ -51,16 +51,19 @@ async function run(args: Arguments): Promise<number> {
 }
 
 /** @param headlines - gets those of the file's runs, for the index. */
-async function report(path: string, file: ResultFile, headlines?: Headlines): Promise<string> {
+async function report(path: string, file: ResultFile, headlines?: Headlines, indexFolder?: string): Promise<string> {
   const runs = await Promise.all(
     labsAtOneDistance(file.runs).map((run) => reconcluded(shareable(run)).then(withTrafficAtDistance)),
   );
   headlines?.set(path, new Map(runs.map(({ lab, headline }) => [lab.name, headline])));
-  return writeReport(path, file.suite ? { ...file.suite, runs } : runs[0]);
+  return writeReport(path, file.suite ? { ...file.suite, runs } : runs[0], indexFolder);
 }
 
 /** @returns whether all pages were written. */
 async function reportFolder(typed: string, folder: string): Promise<boolean> {
+  // The runs of a lab are listed in the index one level up.
+  const isListedAbove = RUN_FOLDERS.includes(basename(folder)) && isOwnPage(join(dirname(folder), 'index.html'));
+  const top = isListedAbove ? dirname(folder) : folder;
   const results: string[] = [];
   const headlines: Headlines = new Map();
   const written: boolean[] = [];
@@ -71,15 +74,12 @@ async function reportFolder(typed: string, folder: string): Promise<boolean> {
     if (found.kind !== 'runs') continue;
     if (existsSync(file.path)) {
       results.push(file.path);
-      written.push(await printPage(name, () => report(file.path, found, headlines)));
+      written.push(await printPage(name, () => report(file.path, found, headlines, top)));
     } else
       written.push(
         complain(name, 'Expected a file beside which to write the report, found one in an archive: unpack it.'),
       );
   }
-  // The runs of a lab are listed in the index one level up.
-  const isListedAbove = RUN_FOLDERS.includes(basename(folder)) && isOwnPage(join(dirname(folder), 'index.html'));
-  const top = isListedAbove ? dirname(folder) : folder;
   if (results.length === 0 && !isOwnPage(join(top, 'index.html')))
     return complain(typed, 'This folder has no result files: name the folder that a lab has written to.');
   const listed = results.map((path) => relative(top, path).split(sep).join('/'));

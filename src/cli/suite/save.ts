@@ -19,7 +19,7 @@ export async function saveSuite(file: SuiteFile): Promise<Saved> {
   try {
     file.write();
     saved.result = file.path;
-    saved.report = await writeReport(file.path, file.content);
+    saved.report = await writeReport(file.path, file.content, results);
     writeIndex(results);
   } catch (error) {
     if (error instanceof ForeignFile) saved.notice = error.message;

@@ -1,6 +1,7 @@
 /** Axes for chart specifications: marks are placed and written here, so that page and picture show the same ones. */
 
 import { significant } from '../../io/quantity.ts';
+import { statedValue } from '../../results/text/figure-text.ts';
 import { paramTitle } from '../../results/text/param-text.ts';
 import { needsLogScale } from '../../results/values/bar-scale.ts';
 
@@ -32,7 +33,7 @@ export function linearAxis(largest: number, { title, divisor = 1 }: AxisOptions)
   const step = roundStep(largest / divisor / 5) * divisor;
   const count = Math.floor(largest / step + 1e-9);
   const steps = Array.from({ length: count + 1 }, (_, i) => i * step);
-  return axis('linear', 0, largest, title, steps.map(markOf(divisor)));
+  return { ...axis('linear', 0, largest, title, steps.map(markOf(divisor))), divisor };
 }
 
 /** Logarithmic, from just below `smallest` to just above `largest`. */
@@ -44,7 +45,12 @@ export function logAxis(smallest: number, largest: number, { title, divisor = 1,
   const values = powers.flatMap((power) => multiples.map((multiple) => multiple * power * divisor));
   const margin = 10 ** Math.max(0.03, decades * 0.04);
   const least = captioned ? smallest / 10 ** Math.max(0.05, decades * 0.12) : smallest;
-  return axis('logarithmic', least / margin, largest * margin, title, values.map(markOf(divisor)));
+  return { ...axis('logarithmic', least / margin, largest * margin, title, values.map(markOf(divisor))), divisor };
+}
+
+/** Writes a round value with its unit, and without trailing zeros: `3 µs`. */
+export function markText(estimate: number, unit: string): string {
+  return statedValue({ cells: [], quantity: '', unit, estimate, low: null, high: null }).replace(/\.0+(?=\D|$)/, '');
 }
 
 /** The axis of horizontal bars. A logarithmic one says so, and begins early enough for the smallest value to have a bar. */

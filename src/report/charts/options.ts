@@ -13,17 +13,18 @@ export function verticalLine(x: number, caption: string | readonly string[] = ''
 }
 
 /** Its caption runs along the line, so that neighbours do not overlap on a narrow screen. */
-export function boundaryLine(x: number, caption: string): Json {
-  return dashedLine({ xMin: x, xMax: x }, caption, -90);
+export function boundaryLine(x: number, caption: string, side: 'top' | 'bottom'): Json {
+  // The caption stands left of the line, because the lines' names follow the last boundary.
+  const placement = { rotation: -90, xAdjust: -9, position: side === 'top' ? 'end' : 'start', padding: 1 };
+  return dashedLine({ xMin: x, xMax: x }, caption, placement);
 }
 
 export function horizontalLine(y: number): Json {
   return dashedLine({ yMin: y, yMax: y }, '');
 }
 
-function dashedLine(ends: Json, caption: string | readonly string[], rotation?: number): Json {
+function dashedLine(ends: Json, caption: string | readonly string[], placement: Json = {}): Json {
   const label = {
-    ...(rotation && { rotation, xAdjust: 14 }), // beside the points on the line
     display: true,
     content: caption,
     position: 'start',
@@ -31,6 +32,7 @@ function dashedLine(ends: Json, caption: string | readonly string[], rotation?: 
     color: 'var(--muted)',
     font: { size: 11, weight: 'normal' },
     padding: 2,
+    ...placement,
   };
   const line = { type: 'line', ...ends, borderColor: 'var(--muted)', borderWidth: 1, borderDash: [4, 3] };
   return { ...line, drawTime: 'beforeDatasetsDraw', ...(caption.length > 0 && { label }) };

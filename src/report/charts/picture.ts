@@ -2,24 +2,26 @@
  * Charts as pictures, for print, for slides and for readers without scripts. The only file that knows chartjs-node-canvas.
  *
  * Plugins are loaded by `require`: their ES modules would import a second Chart.js. Only `renderToBufferSync` works
- * with the canvas in use. The font is bundled, because text on a machine without fonts vanishes silently.
+ * with the canvas in use.
  */
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import type { Canvas } from '@napi-rs/canvas';
 import type { Plugin } from 'chart.js';
 import type { ChartCallback, ChartJSNodeCanvas, ChartJSNodeCanvasOptions } from 'chartjs-node-canvas';
 import { HEAT_PAPER } from '../../io/html/heat-colours.ts';
 import { PAPER } from '../../io/html/page-colours.ts';
-import { PROJECT } from '../../io/paths.mjs';
+import { IS_BUILT, PROJECT } from '../../io/paths.mjs';
 import { wrapWidth } from '../../io/text-width.ts';
 import { prepareChart } from './prepare-chart.ts';
+import { type Context, FONT_FAMILIES, font, hasCanvas, registerFonts } from './slide.ts';
 import type { ChartSpec } from './view.ts';
 
 const require = createRequire(import.meta.url);
-const FONT_FAMILY = 'Report Sans';
-const FONT_FILE = 'dejavu-fonts-ttf/ttf/DejaVuSans.ttf';
-const WIDTH_PX = 920;
+/** The package has a bundle of it, from scripts/build/bundle-pictures.mjs. */
+const RENDERER = IS_BUILT ? './chartjs-node-canvas.cjs' : 'chartjs-node-canvas';
+export const PICTURE_WIDTH_PX = 920;
 /** Pixels per CSS pixel. */
 const PIXEL_RATIO = 1.25;
 const PNG_PIXEL_RATIO = 2;
@@ -29,20 +31,10 @@ const MAX_HEIGHT_PIXELS = 16_383;
 const QUALITY = 70;
 const COLOURS = { ...PAPER, ...HEAT_PAPER };
 
-interface CanvasModule {
-  readonly GlobalFonts: { registerFromPath(path: string, family: string): unknown };
-  createCanvas(width: number, height: number): { getContext(kind: '2d'): CanvasRenderingContext2D };
-}
-
-interface PictureCanvas {
-  toBuffer(type: 'image/webp', quality: number): Buffer;
-  toBuffer(type: 'image/png'): Buffer;
-}
-
-/** A chart with the words that make it clear without its page. */
 /** What fits the width at the size of the heading. */
 const FINDING_COLUMNS = 100;
 
+/** A chart with the words that make it clear without its page. */
 export interface CaptionedChart {
   /** Sentences that state what the chart shows. They take the place of the title, which then leads the notes. */
   readonly findings?: readonly string[];
@@ -58,12 +50,9 @@ const [MARGIN_PX, LINE_PX] = [12, 20];
 /** One for all charts: each renderer loads a Chart.js of its own, which is never freed. */
 let renderer: ChartJSNodeCanvas | undefined;
 
-/**
- * Whether charts can be drawn. chartjs-node-canvas needs the `overrides` of package.json, which npm ignores in a dependency:
- * so the package has none, and one in the user's own project is not enough.
- */
+/** Whether charts can be drawn. A checkout that was installed without development dependencies has no renderer. */
 export function hasPictures(): boolean {
-  return existsSync(join(PROJECT, 'node_modules/chartjs-node-canvas'));
+  return hasCanvas() && (IS_BUILT || existsSync(join(PROJECT, 'node_modules', RENDERER)));
 }
 
 /**
@@ -88,7 +77,7 @@ export function renderPng({ chart, findings = [], title, notes }: CaptionedChart
     afterDraw({ ctx, width }) {
       Object.assign(ctx, { textAlign: 'left', textBaseline: 'middle' });
       for (const [at, line] of lines.entries()) {
-        ctx.font = `${at < heading.length ? 16 : 12}px "${FONT_FAMILY}"`;
+        ctx.font = at < heading.length ? font(16, 600) : font(12);
         ctx.fillStyle = COLOURS[at < heading.length ? '--ink' : '--muted'];
         ctx.fillText(line, MARGIN_PX, MARGIN_PX + LINE_PX * (at + 0.5), width - 2 * MARGIN_PX);
       }
@@ -99,41 +88,46 @@ export function renderPng({ chart, findings = [], title, notes }: CaptionedChart
   return draw(padded, PNG_PIXEL_RATIO, (canvas) => canvas.toBuffer('image/png'), [caption]);
 }
 
-function draw(
+/** Draws a chart on a slide, with its upper left corner at this point, and `zoom` times as large as on a page. */
+export function drawChart(context: Context, chart: ChartSpec, x: number, y: number, zoom: number): void {
+  draw(chart, zoom, (canvas) => context.drawImage(canvas, x, y));
+}
+
+function draw<Picture>(
   chart: ChartSpec,
   pixelRatio: number,
-  encode: (canvas: PictureCanvas) => Buffer,
+  take: (canvas: Canvas) => Picture,
   plugins: readonly Plugin[] = [],
-): Buffer {
+): Picture {
   renderer ??= createRenderer();
-  const { heightPx } = chart;
+  const { heightPx, widthPx = PICTURE_WIDTH_PX } = chart;
   const devicePixelRatio = Math.min(pixelRatio, MAX_HEIGHT_PIXELS / heightPx);
   const spec = { ...chart, options: { ...chart.options, devicePixelRatio } };
   const config = prepareChart(spec, (name) => COLOURS[name] ?? '#000000');
-  let picture: Buffer | undefined;
-  // The renderer has a fixed height and no option for the quality.
+  const pictures: Picture[] = [];
+  // The renderer has a fixed size and no option for the quality.
   const taker: Plugin = {
     id: 'picture',
     beforeInit: (drawn) => {
-      Object.assign(drawn, { height: heightPx });
+      Object.assign(drawn, { width: widthPx, height: heightPx });
     },
     afterRender: ({ canvas }) => {
-      picture = encode(canvas as unknown as PictureCanvas);
+      pictures.push(take(canvas as unknown as Canvas));
       canvas.height = 1; // the renderer encodes it again, for a result that is not used
     },
   };
   const all = { ...config, plugins: [...((config.plugins as object[] | undefined) ?? []), ...plugins, taker] };
   renderer.renderToBufferSync(all as unknown as Parameters<ChartJSNodeCanvas['renderToBufferSync']>[0], 'image/jpeg');
-  if (picture === undefined) throw new Error('The chart could not be drawn. Run npm install.');
-  return picture;
+  if (pictures.length === 0) throw new Error('The chart could not be drawn. Run npm install.');
+  return pictures[0];
 }
 
 function createRenderer(): ChartJSNodeCanvas {
-  checkFont();
-  const { ChartJSNodeCanvas: Renderer } = require('chartjs-node-canvas') as {
+  registerFonts();
+  const { ChartJSNodeCanvas: Renderer } = require(RENDERER) as {
     ChartJSNodeCanvas: new (options: ChartJSNodeCanvasOptions) => ChartJSNodeCanvas;
   };
-  return new Renderer({ width: WIDTH_PX, height: 1, chartCallback });
+  return new Renderer({ width: PICTURE_WIDTH_PX, height: 1, chartCallback });
 }
 
 /** The renderer's `backgroundColour` covers only its fixed height. Registered first, so other plugins draw over it. */
@@ -157,15 +151,5 @@ const chartCallback: ChartCallback = (Chart) => {
     PointWithErrorBar,
     annotation,
   );
-  Chart.defaults.font.family = FONT_FAMILY;
+  Chart.defaults.font.family = FONT_FAMILIES;
 };
-
-function checkFont(): void {
-  const { GlobalFonts, createCanvas } = require('canvas') as CanvasModule;
-  const registered = GlobalFonts.registerFromPath(require.resolve(FONT_FILE), FONT_FAMILY);
-  const context = createCanvas(10, 10).getContext('2d');
-  context.font = `12px "${FONT_FAMILY}"`;
-  if (!registered || context.measureText('x').width === 0) {
-    throw new Error(`The chart font ${FONT_FILE} cannot be read. Run npm install.`);
-  }
-}

@@ -1,7 +1,8 @@
 /**
  * From a chart specification to what Chart.js takes: what all charts have in common is added here. Runs in the page and in the picture
- * writer: the page receives its text and that of the file it imports.
+ * writer: the page receives its text and that of the files it imports.
  */
+import { drawEndLabels, endLabelsWidth, type LabelledChart } from './end-labels.ts';
 import { type Matrix, prepareMatrix } from './prepare-matrix.ts';
 
 type Json = Record<string, unknown>;
@@ -38,14 +39,15 @@ export function prepareChart(spec: Json, colourOf: ColourOf): Json {
   for (const scale of Object.values(options.scales)) Object.assign(scale, { stacked }, scaleOf(scale, colourOf));
   data.datasets = data.datasets.map(prepareDataset);
   const { annotation, legend } = options.plugins;
+  const endLabels = (options.endLabels ?? []) as string[][];
   Object.assign(options, {
     responsive: true,
     maintainAspectRatio: false,
     animation: false,
     layout: {
-      padding: ({ chart }: { chart: DrawnChart }) => ({
+      padding: ({ chart }: { chart: DrawnChart & LabelledChart }) => ({
         ...(options.margins as Json),
-        right: 12 + widestFigure(chart),
+        right: 12 + widestFigure(chart) + endLabelsWidth(chart, endLabels),
       }),
     },
     plugins: {
@@ -57,7 +59,9 @@ export function prepareChart(spec: Json, colourOf: ColourOf): Json {
   });
   const matrix = options.matrix as Matrix | undefined;
   const figures = { id: 'figures', afterDatasetsDraw: (chart: DrawnChart) => drawFigures(chart, colourOf) };
-  return { ...config, plugins: [matrix === undefined ? figures : prepareMatrix(matrix, data.datasets, options)] };
+  const names = { id: 'names', afterDatasetsDraw: (chart: LabelledChart) => drawEndLabels(chart, colourOf('--paper')) };
+  const plugins = matrix === undefined ? [figures, names] : [prepareMatrix(matrix, data.datasets, options)];
+  return { ...config, plugins };
 }
 
 function withColours(value: unknown, colourOf: ColourOf): unknown {
@@ -83,7 +87,7 @@ function scaleOf(scale: Json, colourOf: ColourOf): Json {
         scale.rows === true && !quiet.has(tick?.value ?? Number.NaN) ? ink : muted,
       maxRotation: 0,
       autoSkip: scale.rows !== true,
-      autoSkipPadding: 20,
+      autoSkipPadding: scale.markGapPx ?? 20,
       callback(this: { chart: { width: number } }, value: number) {
         const label = labels.get(value) ?? '';
         return typeof label === 'string' || this.chart.width < WIDE_PX ? label : label.join(' ');

@@ -26,6 +26,7 @@ export type MatrixCell = readonly [row: number, column: number, ns: number, spre
 interface Point {
   readonly x: number;
   readonly y: number;
+  readonly ns: number;
   readonly figure: string;
   readonly text: string;
 }
@@ -67,7 +68,7 @@ function pointsOf({ cpus, distances, names }: Matrix, cells: readonly MatrixCell
       const passes = spread === null || spread > 50 ? '' : ` ±${spread} %`;
       const where = distance < 0 ? '' : `, ${distances[distance]}`;
       const name = above === below ? '' : `, ${y > x ? below : above}`;
-      return { x, y, figure, text: `CPUs ${cpus[y]} and ${cpus[x]}: ${ns} ns${passes}${where}${name}` };
+      return { x, y, ns, figure, text: `CPUs ${cpus[y]} and ${cpus[x]}: ${ns} ns${passes}${where}${name}` };
     };
     return names.length > 1 ? [point(row, column)] : [point(row, column), point(column, row)];
   });

@@ -16,8 +16,10 @@ const FONTS = [
   ['dejavu-fonts-ttf/ttf/DejaVuSans.ttf', 'Slide Fallback'],
 ] as const;
 
+export const FONT_FAMILIES = `"${FAMILY}", "Slide Fallback"`;
+
 export function font(sizePx: number, weight: 400 | 600 = 400): string {
-  return `${weight} ${sizePx}px "${FAMILY}", "Slide Fallback"`;
+  return `${weight} ${sizePx}px ${FONT_FAMILIES}`;
 }
 
 /** Whether slides can be drawn: the canvas is an optional dependency, without a build for some platforms. */
@@ -31,17 +33,22 @@ export function hasCanvas(): boolean {
 }
 
 /**
- * A PNG of what `draw` draws on white.
+ * The fonts are bundled, because text on a machine without fonts vanishes silently.
  *
- * @throws Error when a bundled font cannot be read, since the slide would have no text.
+ * @throws Error when a font cannot be read.
  */
+export function registerFonts(): void {
+  const { GlobalFonts } = require('@napi-rs/canvas') as typeof import('@napi-rs/canvas');
+  if (GlobalFonts.has(FAMILY)) return;
+  for (const [file, family] of FONTS)
+    if (!GlobalFonts.registerFromPath(require.resolve(file), family))
+      throw new Error(`The font ${file} cannot be read. Run npm install --include=optional.`);
+}
+
+/** A PNG of what `draw` draws on white. @throws as `registerFonts` does. */
 export function drawSlide(draw: (context: Context) => void): Buffer {
-  const { createCanvas, GlobalFonts } = require('@napi-rs/canvas') as typeof import('@napi-rs/canvas');
-  if (!GlobalFonts.has(FAMILY)) {
-    for (const [file, family] of FONTS)
-      if (!GlobalFonts.registerFromPath(require.resolve(file), family))
-        throw new Error(`The font ${file} cannot be read. Run npm install --include=optional.`);
-  }
+  const { createCanvas } = require('@napi-rs/canvas') as typeof import('@napi-rs/canvas');
+  registerFonts();
   const canvas = createCanvas(WIDTH, HEIGHT);
   const context = canvas.getContext('2d');
   context.fillStyle = '#ffffff';

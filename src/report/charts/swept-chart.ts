@@ -34,7 +34,7 @@ export function sweptChart(
     data: one.rows.map((row) => {
       const [yMin, yMax] = costBounds(row);
       const text = `${withDetails(one.name, [paramText(parameter, row.x)])}: ${duration(row.perOpNs)}`;
-      return { x: sweptPosition(row.x, values), y: row.perOpNs, yMin, yMax, text };
+      return { x: sweptPosition(row.x, values), actual: { x: row.x }, y: row.perOpNs, yMin, yMax, text };
     }),
   }));
   const costs = lines.flatMap(({ data }) => data.flatMap(({ y, yMin, yMax }) => [y, yMin, yMax]));

@@ -11,6 +11,8 @@ export interface ChartSpec {
   readonly type: string;
   /** Height in CSS pixels at full width. */
   readonly heightPx: number;
+  /** Of its picture, if that is not the full width. */
+  readonly widthPx?: number;
   readonly data: { readonly labels?: readonly string[]; readonly datasets: readonly Record<string, unknown>[] };
   readonly options: Record<string, unknown>;
   /** It draws the cases' own times per operation, which its caption may have to explain. */

@@ -1,7 +1,8 @@
 /** A dot for each trial on a logarithmic line, for a cell of a table. Positions are percentages, so the line fits any width. */
 import { type Html, html } from '../../io/html/html.ts';
 import { statedValue } from '../../results/text/figure-text.ts';
-import { logAxis } from '../charts/axis.ts';
+import { logAxis, markText } from '../charts/axis.ts';
+import { scrolling } from './section.ts';
 
 const HEIGHT_PX = 24;
 const DOT_RADIUS_PX = 4;
@@ -12,6 +13,7 @@ const MIN_LABEL_GAP_PERCENT = 17;
 
 export interface DotScale {
   readonly marks: readonly number[];
+  readonly unit: string;
   /** A dashed line, such as the length of a trial. */
   readonly limit?: { readonly value: number; readonly label: string } | undefined;
   /** Returns the distance from the left edge, in percent. */
@@ -36,18 +38,19 @@ export function dotScale(values: readonly number[], unit: string, limit?: DotSca
   const step = Math.ceil(round.length / MAX_MARKS);
   return {
     marks: round.filter((_, at) => at % step === 0),
+    unit,
     limit,
     position: (value) => 4 + (88 * Math.log(Math.max(value, min) / min)) / Math.log(max / min),
-    text: (estimate) => statedValue({ cells: [], quantity: '', unit, estimate, low: null, high: null }),
+    text: (value) => valueText(value, unit),
   };
 }
 
 export function renderDotAxis(scale: DotScale): Html {
-  const { marks, limit, position, text } = scale;
+  const { marks, unit, limit, position } = scale;
   const isClear = (value: number): boolean =>
     limit === undefined || Math.abs(position(value) - position(limit.value)) >= MIN_LABEL_GAP_PERCENT;
   const labels = [
-    ...marks.filter(isClear).map((value) => ({ value, label: text(value).replace(/\.0+(?=\D|$)/, '') })),
+    ...marks.filter(isClear).map((value) => ({ value, label: markText(value, unit) })),
     limit ?? [],
   ].flat();
   const texts = labels.map(({ value, label }) => html`<text x="${percent(scale, value)}" y="14">${label}</text>`);
@@ -73,6 +76,27 @@ export function renderDots(scale: DotScale, groups: readonly DotGroup[], ends?: 
     ),
   );
   return html`<svg height="${HEIGHT_PX}" aria-hidden="true">${grid}${link}${dots}</svg>`;
+}
+
+/** The values of a row's dots. */
+export interface TrialRow {
+  readonly name: string;
+  readonly unit: string;
+  readonly values: readonly number[];
+}
+
+/** Lists what the dots show, for readers who cannot point at them. */
+export function renderTrials(title: string, rows: readonly TrialRow[]): Html {
+  const body = rows.map(({ name, unit, values }) => {
+    const texts = values.map((value) => html`<span>${valueText(value, unit)}</span> `);
+    return html`<tr><th scope="row">${name}</th><td class="trials">${texts}</td></tr>`;
+  });
+  const head = html`<tr><td></td><th scope="col">${title}</th></tr>`;
+  return scrolling(title, html`<table class="cases"><thead>${head}</thead><tbody>${body}</tbody></table>`);
+}
+
+function valueText(estimate: number, unit: string): string {
+  return statedValue({ cells: [], quantity: '', unit, estimate, low: null, high: null });
 }
 
 function percent({ position }: DotScale, value: number): string {

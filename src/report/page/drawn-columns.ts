@@ -2,8 +2,9 @@
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import type { OverviewTable, TableRow, TableValue } from '../../results/format/schema.ts';
 import { captionWithNotes } from '../../results/values/overview-table.ts';
-import { dotScale, renderDotAxis, renderDots } from './dots.ts';
-import { scrolling } from './section.ts';
+import { dotScale, renderDotAxis, renderDots, renderTrials } from './dots.ts';
+import { folded, scrolling } from './section.ts';
+import { csvAttribute } from './table-csv.ts';
 
 /** The cells that follow a column's values. */
 interface Drawing {
@@ -35,7 +36,19 @@ export function renderDrawnColumns(table: OverviewTable, recommended: string | u
   const foot =
     hasDots && html`<tfoot><tr><td></td>${drawings.map((drawing) => html`<td></td>${drawing?.foot}`)}</tr></tfoot>`;
   const content = html`<table><thead><tr><td></td>${head}</tr></thead><tbody>${body}</tbody>${foot}</table>`;
-  return html`<figure class="screen drawn"><p class="caption"><b>${title}</b></p>${scrolling(title, content)}<figcaption>${captionWithNotes(table)} ${keyOf(table, recommended)}</figcaption></figure>`;
+  return html`<figure class="screen drawn"${csvAttribute(table)}><p class="caption"><b>${title}</b></p>${scrolling(title, content)}<figcaption>${captionWithNotes(table)} ${keyOf(table, recommended)}</figcaption></figure>`;
+}
+
+/** A fold with the value of each dot, if the table has any. */
+export function renderColumnTrials({ heads, columns, rows }: OverviewTable): Content {
+  const tables = columns.flatMap(({ view }, column) => {
+    const trials = rows.flatMap(({ name, figures }) => {
+      const value = figures[column];
+      return value?.trials ? { name, unit: value.unit, values: value.trials } : [];
+    });
+    return view === 'dots' && trials.length > 0 ? renderTrials(`${heads[column]} in each trial`, trials) : [];
+  });
+  return tables.length > 0 && folded('The trials as numbers', tables);
 }
 
 function keyOf({ heads, columns, rows }: OverviewTable, recommended: string | undefined): Content {
@@ -44,7 +57,7 @@ function keyOf({ heads, columns, rows }: OverviewTable, recommended: string | un
   const sentences = [
     ...dotted.map((head) => `Each dot is the ${head} in one trial, and the number is their median.`),
     ...[...problems].map((problem) => `Orange marks ${problem}.`),
-    rows.some(({ name }) => name === recommended) && 'Blue marks the recommended strategy.',
+    rows.some(({ name }) => name === recommended) && `Blue marks ${recommended}, whose cost the recommendation states.`,
   ];
   return sentences.filter(Boolean).join(' ');
 }

@@ -6,12 +6,12 @@ import { significant } from '../../io/quantity.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import type { PartBody } from './frame.ts';
-import { resultLink } from './links.ts';
+import { type PageLinks, resultLink } from './links.ts';
 import { renderMethod } from './method.ts';
 import { facts, folded } from './section.ts';
 import { renderTopologyDrawing } from './topology-drawing.ts';
 
-export interface PageSource {
+export interface PageSource extends PageLinks {
   /** Name of the result file, without folders. */
   readonly fileName: string;
   /** SHA-256 of its bytes, in hexadecimal. */

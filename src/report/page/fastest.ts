@@ -34,10 +34,10 @@ export function fastestText(record: LabResult): string {
     return strategies.length > 1 ? [{ workload, strategies }] : [];
   });
   if (rankings.length === 0) return '';
-  if (rankings.length > 1) return inSeveralWorkloads(tables[0].title, rankings);
+  if (rankings.length > 1) return inSeveralWorkloads(rankings);
   const [{ workload, strategies }] = rankings;
   const hasOtherSpeeds = table.columns.filter(({ isSpeed }) => isSpeed).length > 1;
-  return inOneWorkload({ workload: hasOtherSpeeds ? workload : tables[0].title, strategies });
+  return inOneWorkload(hasOtherSpeeds ? `In “${workload}”` : 'In this table', strategies);
 }
 
 function rankedIn(record: LabResult, { rows, shaded }: OverviewTable, column: number): Strategy[] {
@@ -57,20 +57,19 @@ function rankedIn(record: LabResult, { rows, shaded }: OverviewTable, column: nu
   return shaded || workloadsOf(record, summaries).some(isSameWork) ? rankColumn(entrants) : [];
 }
 
-function inOneWorkload({ workload, strategies: [fastest, ...others] }: Ranking): string {
+function inOneWorkload(scope: string, [fastest, ...others]: readonly Strategy[]): string {
   const drawback = fastest.drawback ? `, but it ${fastest.drawback}` : '';
   const close = others.filter(({ isTie }) => isTie);
   const undecided = others.filter(({ isTie, isBeaten }) => !isTie && !isBeaten);
   const sentences = [
-    `In “${workload}”, the fastest was ${fastest.name}, at ${fastest.value}${drawback}.`,
+    `${scope}, the fastest was ${fastest.name}, at ${fastest.value}${drawback}.`,
     close.length > 0 && `${namesWere(close)} ${TIE} of it.`,
     undecided.length > 0 && `${namesWere(undecided)} not clearly slower.`,
   ];
   return sentences.filter(Boolean).join(' ');
 }
 
-/** @param table - its title. The headline's table may stand between this text and that table. */
-function inSeveralWorkloads(table: string, rankings: readonly Ranking[]): string {
+function inSeveralWorkloads(rankings: readonly Ranking[]): string {
   const tiesOf = ({ strategies }: Ranking): Strategy[] => strategies.filter(({ isTie }) => isTie);
   const wins = [...Map.groupBy(rankings.flatMap(tiesOf), ({ name }) => name).values()];
   const most = Math.max(...wins.map(({ length }) => length));
@@ -82,7 +81,7 @@ function inSeveralWorkloads(table: string, rankings: readonly Ranking[]): string
     .map((ranking) => `In “${ranking.workload}”, ${namesWere(tiesOf(ranking))} the fastest.`);
   const drawbacks = leaders.flatMap(({ name, drawback }) => (drawback ? `However, ${name} ${drawback}.` : []));
   const each = leaders.length > 1 ? ' each' : '';
-  const summary = `In the table “${table}”, ${namesWere(leaders)}${each} the fastest, or ${TIE} of it, in ${scope}.`;
+  const summary = `In this table, ${namesWere(leaders)}${each} the fastest, or ${TIE} of it, in ${scope}.`;
   return [summary, ...drawbacks, ...exceptions].join(' ');
 }
 

@@ -5,6 +5,7 @@ import type { Finding, LabResult } from '../../results/format/schema.ts';
 import { findingInterval } from '../../results/text/interval-scope.ts';
 import type { FirstMention } from './first-mention.ts';
 import type { Part } from './frame.ts';
+import { splitLead } from './lead.ts';
 
 /** Renders nothing if the page has stated the finding already. */
 export function renderFinding(finding: Finding, record: LabResult, first: FirstMention): Content {
@@ -21,7 +22,10 @@ export function renderFinding(finding: Finding, record: LabResult, first: FirstM
 
 /** The cause, the interval and the note of a finding whose text the page has in its headline. */
 export function renderExplanation(finding: Finding, record: LabResult, first: FirstMention): Content {
-  return first.isNew(finding) && html`<p>${explanation(finding, [], record, first)}</p>${renderAdvice(finding, first)}`;
+  return (
+    first.isNew(finding) &&
+    html`<p>${explanation(finding, [], record, first)} ${splitLead(record).remarks.join(' ')}</p>${renderAdvice(finding, first)}`
+  );
 }
 
 /** Render it after all parts that have findings of their own. */

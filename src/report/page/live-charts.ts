@@ -11,7 +11,9 @@ type Spec = Record<string, unknown> & { heightPx: number; options: Record<string
 /** What a chart's height allows for; on a narrow page a legend takes more. */
 const LEGEND_LINE_PX = 28;
 const FIRST_SCREEN_PX = 800;
-const MIN_MAIN_CHART_PX = 400;
+const MIN_MAIN_CHART_PX = 250;
+/** The margins of the caption and the recommendation. */
+const BELOW_CHART_PX = 40;
 
 let specs: Readonly<Record<string, Spec>> = {};
 const charts = new Map<string, ChartClass>();
@@ -41,11 +43,15 @@ export function drawMissing(): void {
   }
 }
 
-/** The main chart ends on the first screen, unless the page is so narrow that its labels wrap. */
+/** The main chart and the recommendation end on the first screen, unless the page is so narrow that its labels wrap. */
 function roomPx(figure: HTMLElement): number {
-  if (figure.closest('.opening') === null || figure.clientWidth < WIDE_PX) return Number.POSITIVE_INFINITY;
+  const whole = figure.closest('.curve-panels') ?? figure;
+  const isMain = whole === document.querySelector('.opening figure');
+  if (!isMain || whole.clientWidth < WIDE_PX) return Number.POSITIVE_INFINITY;
+  const below = [whole.querySelector(':scope > figcaption'), document.querySelector('.advice')];
+  const belowPx = below.reduce((sum, element) => sum + (element?.clientHeight ?? 0), BELOW_CHART_PX);
   const top = figure.getBoundingClientRect().top + scrollY;
-  return Math.max(MIN_MAIN_CHART_PX, Math.floor(Math.max(innerHeight, FIRST_SCREEN_PX) - top));
+  return Math.max(MIN_MAIN_CHART_PX, Math.floor(Math.max(innerHeight, FIRST_SCREEN_PX) - top - belowPx));
 }
 
 function eraseAll(): void {

@@ -1,24 +1,49 @@
 /** The speeds at both distances between the CPUs, with a dot for each trial. */
 import { type Content, html } from '../../io/html/html.ts';
 import { shortDuration, shortTimes } from '../../io/quantity.ts';
-import type { DistanceEffect, DistanceEffects } from '../../results/format/schema.ts';
+import type { DistanceEffect, DistanceEffects, OverviewTable } from '../../results/format/schema.ts';
 import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
-import { dotScale, renderDotAxis, renderDots } from './dots.ts';
-import { scrolling } from './section.ts';
+import { dotScale, renderDotAxis, renderDots, renderTrials } from './dots.ts';
+import { folded, scrolling } from './section.ts';
+import { csvData } from './table-csv.ts';
 
-/** Renders nothing if there are no dots to draw. @param roundTripsNs - near and far. */
+/**
+ * Renders nothing if there are no dots to draw.
+ *
+ * @param roundTripsNs - near and far.
+ * @param table - the one whose values these are. Its title and its caption give their unit and their workload.
+ */
 export function renderNearAndFar(
   { sentence, cause, values }: DistanceEffects,
   roundTripsNs: readonly number[],
+  table: Pick<OverviewTable, 'title' | 'caption'>,
 ): Content {
   if (values.length === 0) return false;
   const [near, far] = roundTripsNs.map((ns) => shortDuration(ns));
   const workloads = [...Map.groupBy(values, ({ workload }) => workload).values()];
   const isUnclear = ({ slowdown, isClear }: DistanceEffect): boolean => isLarge(slowdown) && !isClear;
-  const key = html`<figcaption>Each dot is one trial: blue when near, and orange when far. ${values.some(isUnclear) && 'A question mark means that the trials scatter too much to be sure.'}</figcaption>`;
+  const key = html`<figcaption>${table.caption} Each dot is one trial: blue when near, and orange when far. ${values.some(isUnclear) && 'A question mark means that the trials scatter too much to be sure.'}</figcaption>`;
+  const lines = values.map((effect) => [
+    effect.workload,
+    effect.name,
+    effect.near.estimate,
+    effect.far.estimate,
+    effect.unit,
+  ]);
+  const csv = csvData(['workload', 'row', 'near', 'far', 'unit'], lines);
   return html`<p><b>${sentence}</b> ${cause}</p>
 <p>The hypervisor moved the CPUs during this run. A core-to-core round trip took ${near} when they were near, and ${far} when they were far apart.</p>
-<figure class="screen drawn near-and-far">${workloads.map(renderWorkload)}${key}</figure>`;
+<figure class="screen drawn near-and-far"${csv}><p class="caption"><b>${table.title}</b></p>${workloads.map(renderWorkload)}${key}</figure>
+<div class="folds inline">${folded('The trials as numbers', workloads.map(renderWorkloadTrials))}</div>`;
+}
+
+function renderWorkloadTrials(effects: readonly DistanceEffect[]): Content {
+  const [{ workload }] = effects;
+  const rows = effects.flatMap(({ name, unit, near, far }) => [
+    { name: `${name}, near`, unit, values: near.trials },
+    { name: `${name}, far`, unit, values: far.trials },
+  ]);
+  return renderTrials(workload === undefined ? 'each trial' : `${workload}, each trial`, rows);
 }
 
 function renderWorkload(effects: readonly DistanceEffect[]): Content {

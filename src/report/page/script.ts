@@ -4,9 +4,13 @@
  */
 import { followScroll } from './follow-scroll.ts';
 import { drawMissing, showCharts } from './live-charts.ts';
+import { addSaveButtons } from './save-figures.ts';
+import { markWideTables } from './scroll-hints.ts';
 
+addSaveButtons();
 showCharts(JSON.parse(document.getElementById('charts')?.textContent ?? '{}'));
 followScroll();
+markWideTables();
 
 // Not every browser opens the fold that holds the target of a link.
 document.addEventListener('click', ({ target }) => {

@@ -2,7 +2,7 @@
 
 import { type Content, type Html, html, jsonScript } from '../../io/html/html.ts';
 import { lruCache } from '../../io/lru-cache.ts';
-import { hasPictures, renderPicture } from '../charts/picture.ts';
+import { hasPictures, PICTURE_WIDTH_PX, renderPicture } from '../charts/picture.ts';
 import type { ChartSpec, TextTwin, View, ViewResult } from '../charts/view.ts';
 
 /** A view that has been built, and its picture for readers without scripts. */
@@ -70,7 +70,7 @@ export function renderFigure({ id, result: { sentence, chart, chartNote }, image
   if (chart === null) return null;
   return html`<figure id="${id}">
 <div class="canvas"><canvas role="img" aria-label="${sentence}"></canvas></div>
-${image !== null && html`<img src="${image}" alt="${sentence}" width="920" height="${chart.heightPx}">`}
+${image !== null && html`<img src="${image}" alt="${sentence}" width="${chart.widthPx ?? PICTURE_WIDTH_PX}" height="${chart.heightPx}">`}
 ${chartNote !== undefined && html`<figcaption class="note">${chartNote}</figcaption>`}</figure>`;
 }
 

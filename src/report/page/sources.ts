@@ -22,7 +22,7 @@ export function renderTableSources(record: LabResult, table: OverviewTable, firs
   );
   const sections = table.sections ?? sectionsWith(record, cells);
   const content = [renderSources(record, cells, sections, first), renderCopySteps(record, table, sections)];
-  return html`<div class="folds inline">${folded('Source code, and how to repeat or change it', content)}</div>`;
+  return folded('Source code, and how to repeat or change it', content);
 }
 
 /** @param sections - the ids of those that measured the cases. */

@@ -10,27 +10,38 @@ import type { AnyRun, LabResult, StoredRun } from '../../results/format/schema.t
 import { SUITE_SCHEMA_NAME, type SuiteResult } from '../../results/format/suite-result.ts';
 import { atOneDistance, labsAtOneDistance } from '../../results/values/trials-at-distance.ts';
 import { cellValues } from '../../results/values/value.ts';
+import { drawCurveSlide } from '../charts/curve-slide.ts';
 import { hasPictures, renderPng } from '../charts/picture.ts';
 import { drawTableSlide } from '../charts/table-slide.ts';
-import { sourceRootFor } from './links.ts';
+import { indexUrlFor, sourceRootFor } from './links.ts';
 import { type PageSource, renderReport } from './page.ts';
 import { shareableSuite } from './shareable.ts';
 import { renderSummary } from './suite/summary.ts';
 import { loadView } from './view-folder.ts';
 
 /**
- * Render a result file to the HTML beside it, and to a PNG: a view's own slide, the headline's table, or a chart. A suite's file gives
+ * Render a result file to the HTML beside it, and to a PNG: a view's own slide, the headline's curves or table, or a chart. A suite's file gives
  * its summary, and a report for each lab.
  *
  * @param path - a `lab-result` or `suite-result` file.
  * @param content - what the file holds, if it is at hand: its summaries are then not computed again.
+ * @param indexFolder - where the caller will write the index that lists the report.
  * @returns the path of the HTML file: the same name with `.html` for `.json` or `.json.gz`.
  * @throws InvalidResult also where the file is valid and asks for what cannot be shown; ForeignFile, WriteFailed.
  */
-export async function writeReport(path: string, content?: AnyRun | SuiteResult<AnyRun>): Promise<string> {
+export async function writeReport(
+  path: string,
+  content?: AnyRun | SuiteResult<AnyRun>,
+  indexFolder?: string,
+): Promise<string> {
   const bytes = readResultFile(path);
   const sha256 = createHash('sha256').update(bytes).digest('hex');
-  const source = { fileName: basename(path), sha256, sourceRoot: sourceRootFor(path) };
+  const source = {
+    fileName: basename(path),
+    sha256,
+    sourceRoot: sourceRootFor(path),
+    indexUrl: indexUrlFor(path, indexFolder),
+  };
   const shown = content ?? contentOf(bytes);
   const target = reportPath(path);
   if (shown.schema === SUITE_SCHEMA_NAME)
@@ -43,7 +54,8 @@ export async function writeReport(path: string, content?: AnyRun | SuiteResult<A
 async function writeSuite(path: string, suite: SuiteResult, source: PageSource): Promise<void> {
   const pageOf = ({ lab }: LabResult) => reportPath(path, lab.name);
   const errors: unknown[] = [];
-  for (const record of suite.runs) await writeRun(pageOf(record), record, source).catch((error) => errors.push(error));
+  const ofLab = { ...source, summaryUrl: encodeURIComponent(basename(reportPath(path))) };
+  for (const record of suite.runs) await writeRun(pageOf(record), record, ofLab).catch((error) => errors.push(error));
   writePage(
     reportPath(path),
     await orInvalid(
@@ -60,14 +72,14 @@ function contentOf(bytes: Buffer): StoredRun | SuiteResult<StoredRun> {
 }
 
 async function writeRun(target: string, record: LabResult, source: PageSource): Promise<void> {
-  const { page, chart, table } = await orInvalid([record], renderReport(record, source));
+  const { page, curves, chart, table } = await orInvalid([record], renderReport(record, source));
   writePage(target, page);
   const path = target.replace(/html$/, 'png');
   const slide = await slideOf(record);
   if (slide) writeMarked(path, slide, PICTURE);
   // The user's own picture of that name, such as a screenshot, must not fail the report.
   if (slide || !hasPictures() || originOf(path, PICTURE) === 'foreign') return;
-  const picture = table ? drawTableSlide(table) : chart && renderPng(chart);
+  const picture = (curves && drawCurveSlide(curves)) ?? (table && drawTableSlide(table)) ?? (chart && renderPng(chart));
   if (picture) writeMarked(path, picture, PICTURE);
 }
 

@@ -52,6 +52,11 @@ function speedScores(record: LabResult, workload: Workload, values: readonly Col
     if (own === undefined) return score;
     const named = { ...score, strategy: own.strategy };
     if (score.shade === null) return named;
-    return { ...named, isNoisy: own.value?.isNoisy === true, text: marked(own.text, score.isUndecided) };
+    return {
+      ...named,
+      value: own.value,
+      isNoisy: own.value?.isNoisy === true,
+      text: marked(own.text, score.isUndecided),
+    };
   });
 }

@@ -60,9 +60,16 @@ export function shadedTable<Row extends ScoredRow>(
 }
 
 function shadedValue(score: Score): ShownValue {
-  const { row, text, shade, standing } = score;
+  const { row, text, shade, standing, value } = score;
   const tone = standing === 'unranked' || standing === 'invalid' ? 'quiet' : undefined;
-  return { text, tone, shade: shade ?? undefined, tooltip: tooltipOf(score), section: row.section.id };
+  return {
+    text,
+    figure: value ?? undefined,
+    tone,
+    shade: shade ?? undefined,
+    tooltip: tooltipOf(score),
+    section: row.section.id,
+  };
 }
 
 function tooltipOf({ row, standing, ratio, text, isOtherQuantity }: Score): string {

@@ -88,7 +88,7 @@ function curves(points: readonly LoadPoint[], xs: readonly number[], section: Se
         const y = panel.value(point);
         if (y === null) return [];
         const text = `${nameOf(point, section)}, ${panel.title}: ${panel.text(y)}`;
-        return { x: sweptPosition(point.row.x ?? 0, xs), y, text };
+        return { x: sweptPosition(point.row.x ?? 0, xs), actual: { x: point.row.x }, y, text };
       }),
     })),
   );

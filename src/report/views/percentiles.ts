@@ -85,10 +85,13 @@ function pointsOf({ name, latency }: Line): Record<string, unknown>[] {
     const x = Number((10 ** (i / STEPS_PER_DECADE)).toPrecision(4));
     const ns = latency.at(1 - 1 / x);
     const text = i > 0 && i % STEPS_PER_DECADE === 0 ? { text: `${name}, ${nameOf(1 - 1 / x)}: ${duration(ns)}` } : {};
-    return { x, y: ns, ...text };
+    return { x, actual: { x: 100 - 100 / x }, y: ns, ...text };
   });
   const largest = latency.at(1);
-  return [...inner, { x: latency.samples, y: largest, text: `${name}, largest: ${duration(largest)}` }];
+  return [
+    ...inner,
+    { x: latency.samples, actual: { x: 100 }, y: largest, text: `${name}, largest: ${duration(largest)}` },
+  ];
 }
 
 /** `p99.9` */

@@ -27,9 +27,9 @@ import { landmarkOf } from '../../results/values/thread-landmarks.ts';
 import { usableCpus } from '../../results/values/usable-cpus.ts';
 import { median } from '../../stats/median.ts';
 import type { ScalingFit } from '../../stats/scaling-fit.ts';
-import { logAxis, sweptAxis } from '../charts/axis.ts';
-import { boundaryLine, chartOptions, verticalLine } from '../charts/options.ts';
+import { logAxis } from '../charts/axis.ts';
 import { shownRatio } from '../charts/shown-summaries.ts';
+import { type Boundary, idealLine, threadChart } from '../charts/thread-chart.ts';
 import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';
 
 interface Point {
@@ -166,7 +166,7 @@ function chart(lines: readonly Line[], frame: Frame, notes: readonly string[]): 
     data: line.points.map((point) => dot(point, line.series.name, frame)),
   }));
   const most = Math.min(cpus, counts[counts.length - 1]);
-  const ideal = reference && most > 1 ? [idealLine(most), ...serialLine(lines, most)] : [];
+  const ideal = reference && most > 1 ? [idealLine(1, most), ...serialLine(lines, most)] : [];
   const curves = lines.flatMap((line) => {
     const fit = drawnFit(line, frame);
     return fit === null ? [] : lawLines(fit, line.series, reference?.rate ?? 1);
@@ -178,22 +178,26 @@ function chart(lines: readonly Line[], frame: Frame, notes: readonly string[]): 
     divisor: reference ? 1 : scale.divisor,
     captioned: true,
   });
-  return {
-    type: 'scatterWithErrorBars',
+  return threadChart({
+    datasets: [...datasets, ...curves, ...ideal],
+    counts,
+    y,
+    boundaries: boundaries(lines, frame),
+    namesAt: 'bottom',
+    hasLegend: true,
     heightPx: 420,
-    data: { datasets: [...datasets, ...curves, ...ideal] },
-    options: chartOptions(sweptAxis(counts, 'threads'), y, boundaries(lines, frame), true),
-  };
+  });
 }
 
-/** Marks where the fast cores, a socket, all cores and the CPUs end. */
-function boundaries(lines: readonly Line[], { counts, cpus }: Frame): Record<string, unknown> {
-  const marks: Record<string, unknown> = {};
-  for (const { threads, landmark } of lines.flatMap(({ points }) => points)) {
-    if (landmark !== undefined && threads < cpus) marks[landmark] = boundaryLine(threads, landmark);
-  }
-  if (cpus >= counts[0] && cpus <= counts[counts.length - 1]) marks.cpus = verticalLine(cpus, 'CPUs');
-  return marks;
+/** Returns where the fast cores, a socket, all cores and the CPUs end. */
+function boundaries(lines: readonly Line[], { counts, cpus }: Frame): Boundary[] {
+  const landmarks = lines
+    .flatMap(({ points }) => points)
+    .flatMap(({ threads, landmark }) =>
+      landmark !== undefined && threads < cpus ? { count: threads, name: landmark } : [],
+    );
+  const hasAllCpus = cpus >= counts[0] && cpus <= counts[counts.length - 1];
+  return hasAllCpus ? [...landmarks, { count: cpus, name: 'all CPUs' }] : landmarks;
 }
 
 /** A law is fitted only to equal cores. A speedup that goes beyond them joins its points instead, to show the bend. */
@@ -217,13 +221,6 @@ function dot({ threads, row, rate }: Point, name: string, { reference, scale }: 
 }
 
 const CONTROL = { series: undefined, borderColor: 'var(--muted)', backgroundColor: 'var(--paper)', borderWidth: 1.25 };
-
-/** As many times as fast as there are threads. */
-function idealLine(most: number): Record<string, unknown> {
-  const data = [1, most].map((value) => ({ x: value, y: value }));
-  const style = { borderColor: 'var(--muted)', borderDash: [3, 4], borderWidth: 1, pointStyle: 'line' };
-  return { type: 'line', label: 'ideal', data, ...style };
-}
 
 /** Amdahl's law for the part of a job that was measured to be serial, if one was: of the line with the smallest. */
 function serialLine(lines: readonly Line[], most: number): Record<string, unknown>[] {

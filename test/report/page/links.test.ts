@@ -2,14 +2,16 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
+import { writeIndex } from '../../../src/compare/index-page/write-index.ts';
 import { PROJECT } from '../../../src/io/paths.mjs';
 import { writeWhole } from '../../../src/io/write.ts';
 import { subjectFile } from '../../../src/lab/measure/record.ts';
 import { objectsOf } from '../../../src/lab/objects.ts';
-import { sourceLink, sourceRootFor } from '../../../src/report/page/links.ts';
+import { indexUrlFor, sourceLink, sourceRootFor } from '../../../src/report/page/links.ts';
 import { writeReport } from '../../../src/report/page/write-report.ts';
 
 import { sampleRecord } from '../../results/sample.ts';
+import { temporaryFolder } from '../../temporary-folder.ts';
 
 const objects = await objectsOf('lock', 'rwlock', 'barrier', 'counter', 'ring', 'call');
 
@@ -35,6 +37,17 @@ test.for([
   ['/home/ann/a.html', '/home/ann/secret/node_modules/crosscore', undefined],
 ] as const)('the way from %s to %s names no private folder', ([page, root, url]) => {
   expect(sourceRootFor(page, resolve(root))).toBe(url);
+});
+
+test('a page links to the index that exists or is about to be written, but not to a page of the user', () => {
+  const folder = temporaryFolder({ 'locks/run.json': '', 'site/index.html': '<p>mine</p>' });
+  const page = join(folder, 'locks/run.html');
+  expect(indexUrlFor(page)).toBeUndefined();
+  expect(indexUrlFor(page, folder)).toBe('../index.html');
+  expect(indexUrlFor(join(folder, 'site/locks/run.html'), join(folder, 'site'))).toBeUndefined();
+  writeIndex(folder);
+  expect(indexUrlFor(page)).toBe('../index.html');
+  expect(indexUrlFor(join(folder, 'run.html'))).toBe('index.html');
 });
 
 test.for(['package.json', 'src/../package.json', 'src/locks/removed.ts'])('%s gets no link', (file) => {

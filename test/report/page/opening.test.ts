@@ -14,13 +14,13 @@ async function bodyOf(one: LabResult): Promise<string> {
 const body = await bodyOf(record);
 const openingOf = (page: string) => page.slice(0, page.indexOf('<section'));
 
-test('the page has the title, the headline and the chart, then the code, then the other advice', () => {
+test('the page has the title, the headline, the chart and the recommendation, then the code, then the other advice', () => {
   const texts = [
     '<h1>Locks</h1>',
     `${HEADLINE}.`,
     '<figure',
-    '<section',
     'use fast.',
+    '<section',
     CODE,
     'Use middle with 8 threads',
   ];

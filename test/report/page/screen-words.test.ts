@@ -1,4 +1,4 @@
-/** The page and the slide say what the screen says, and the page opens with the fastest strategy. */
+/** The page and the slide say what the screen says. */
 import { describe, expect, test } from 'vitest';
 import { barKey, tableBars } from '../../../src/report/charts/table-bars.ts';
 import { fastestText } from '../../../src/report/page/fastest.ts';
@@ -28,8 +28,6 @@ test.for([
   const { page, table: slide } = await renderReport(record, { fileName: 'run.json', sha256: '' });
   for (const title of titles) expect(page).toContain(`<b>${title}</b>`);
   expect(titles).toContain(slide?.table.title);
-  expect(page.indexOf(fastestText(record))).toBeGreaterThan(page.indexOf('<h1'));
-  expect(page.indexOf(fastestText(record))).toBeLessThan(page.indexOf('<figure'));
 });
 
 describe('the fastest strategy', () => {
@@ -37,6 +35,16 @@ describe('the fastest strategy', () => {
     expect(fastestText(rings({ 'spsc-cached': 100, 'spsc-fastforward': 110 }))).toContain(
       'the fastest was spsc-cached, at 10 M/s. spsc-fastforward was within 25 % of it.',
     );
+  });
+
+  test('is named below its table, unless the page has a recommendation', async () => {
+    const record = run('ringbuf', ['one-at-a-time'], (name) => 100 * name.length);
+    const { choice, ...overview } = record.overview;
+    const source = { fileName: 'run.json', sha256: '' };
+    const { page } = await renderReport({ ...record, overview }, source);
+    expect(page.indexOf(fastestText(record))).toBeGreaterThan(page.indexOf('</figure>'));
+    expect(choice).toBeDefined();
+    expect((await renderReport(record, source)).page).not.toContain(fastestText(record));
   });
 
   test('is named with its drawback', () => {
@@ -51,7 +59,7 @@ describe('the fastest strategy', () => {
       name === winnerWith(threads) ? 200 : 1000,
     );
     expect(fastestText(record)).toMatch(
-      /^In the table “Locks by workload”, futex was the fastest, or within 25 % of it, in 2 of the 3 workloads\. In “[^”]+”, ticket was the fastest\.$/,
+      /^In this table, futex was the fastest, or within 25 % of it, in 2 of the 3 workloads\. In “[^”]+”, ticket was the fastest\.$/,
     );
   });
 });
@@ -72,5 +80,7 @@ test('the table of measurements has the value of each trial', () => {
 });
 
 test('“Near and far” is left out if it has no picture', () => {
-  expect(renderNearAndFar({ sentence: 'The run has too few trials.', values: [] }, [60, 330])).toBe(false);
+  expect(renderNearAndFar({ sentence: 'The run has too few trials.', values: [] }, [60, 330], { title: 'Rings' })).toBe(
+    false,
+  );
 });

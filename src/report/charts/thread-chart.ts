@@ -1,0 +1,50 @@
+/** Lines over the number of threads, with the machine's boundaries marked. */
+import { sweptAxis } from './axis.ts';
+import { boundaryLine, chartOptions } from './options.ts';
+import type { ChartSpec } from './view.ts';
+
+type Json = Record<string, unknown>;
+
+/** A thread count that fills a part of the machine. */
+export interface Boundary {
+  readonly count: number;
+  /** `all cores` */
+  readonly name: string;
+}
+
+interface ThreadChart {
+  readonly datasets: readonly Json[];
+  /** In ascending order. */
+  readonly counts: readonly number[];
+  /** What the axis calls a count, if not its number: `4 + 4`. */
+  readonly countLabels?: ReadonlyMap<number, string> | undefined;
+  readonly y: Json;
+  readonly boundaries: readonly Boundary[];
+  /** Where the boundaries are named. */
+  readonly namesAt: 'top' | 'bottom';
+  readonly hasLegend: boolean;
+  readonly heightPx: number;
+}
+
+/** Boundaries lie close to other counts, as 14 does to 16, so their labels may nearly touch. */
+const COUNT_GAP_PX = 3;
+
+export function threadChart(chart: ThreadChart): ChartSpec {
+  const { datasets, counts, countLabels, y, boundaries, namesAt, hasLegend, heightPx } = chart;
+  const marks = counts.map((value) => ({ value, label: countLabels?.get(value) ?? String(value) }));
+  const x = { ...sweptAxis(counts, 'threads'), marks, markGapPx: COUNT_GAP_PX };
+  const lines = boundaries.map(({ count, name }) => [name, boundaryLine(count, name, namesAt)]);
+  return {
+    type: 'scatterWithErrorBars',
+    heightPx,
+    data: { datasets },
+    options: chartOptions(x, y, Object.fromEntries(lines), hasLegend),
+  };
+}
+
+/** As many times as fast as there are threads. */
+export function idealLine(from: number, to: number): Json {
+  const data = [from, to].map((value) => ({ x: value, y: value }));
+  const style = { borderColor: 'var(--muted)', borderDash: [3, 4], borderWidth: 1, pointStyle: 'line' };
+  return { type: 'line', label: 'ideal', data, ...style };
+}

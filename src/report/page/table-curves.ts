@@ -1,0 +1,86 @@
+/** A table of the overview that is a curve by thread count, as the page and the slide draw it. */
+import { isSimulated } from '../../results/caveats/model-error.ts';
+import type { LabResult, OverviewTable, TableRow } from '../../results/format/schema.ts';
+import { figuresOf, screenFindings } from '../../results/text/finding-text.ts';
+import { shownTable } from '../../results/values/overview-table.ts';
+import { type CurveLine, type CurvePoint, type Curves, MAX_LINES_PER_PANEL } from '../charts/curves.ts';
+import { type DrawnCurves, drawCurves } from './curves.ts';
+import { anchor } from './section.ts';
+
+/** Returns `null` unless the table is a curve with a line to draw. */
+export function tableCurves(record: LabResult, at: number): Curves | null {
+  const table = shownTable(record, at);
+  const { curve, title, columns, caption, onScreen } = table;
+  const rows = table.rows.filter((row) => pointsOf(record, table, row).length > 0);
+  if (curve === undefined || !rows.some((row) => pointsOf(record, table, row).length > 1)) return null;
+
+  const boundaries = columns.flatMap(({ threads, boundary }) =>
+    threads !== undefined && boundary !== undefined ? { count: threads, name: boundary } : [],
+  );
+  const families = familiesOf(rows);
+  const panels = families.map((family) => ({
+    title: families.length > 1 ? [...new Set(family.flatMap(({ group }) => group ?? []))].join(' · ') : '',
+    lines: family.map((row) => lineOf(record, at, table, row)),
+    boundaries,
+  }));
+  const { heads } = record.overview.tables[at];
+  const aside = heads[asideColumn(table)];
+  return {
+    title,
+    panels,
+    countLabels: new Map(columns.flatMap(({ threads }, column) => (threads ? [[threads, heads[column]]] : []))),
+    hasIdeal: curve.quantity === 'speedup',
+    notes: [caption ?? [], aside ? `The labels give “${aside}” in parentheses.` : [], onScreen?.notes ?? []].flat(),
+  };
+}
+
+/** Its ids name the lab, because a suite's summary has the curves of several. */
+export function drawTableCurves(record: LabResult, at: number, curves: Curves): DrawnCurves {
+  return drawCurves(anchor(`${record.lab.name}-curve-${at}`), curves);
+}
+
+/** The charts of all curves of a run, for the page's `chartData`. */
+export function tableCurveCharts(record: LabResult): DrawnCurves['charts'] {
+  return record.overview.tables.flatMap((_, at) => {
+    const curves = tableCurves(record, at);
+    return curves === null ? [] : drawTableCurves(record, at, curves).charts;
+  });
+}
+
+/** Returns the rows of each panel. Few rows share one, and a family with a single row joins the one before it. */
+function familiesOf(rows: readonly TableRow[]): TableRow[][] {
+  if (rows.length <= MAX_LINES_PER_PANEL) return [[...rows]];
+  const families: TableRow[][] = [];
+  for (const family of Map.groupBy(rows, ({ group }) => group).values()) {
+    const previous = families.at(-1);
+    if (previous !== undefined && family.length === 1) previous.push(...family);
+    else families.push(family);
+  }
+  return families;
+}
+
+/** Returns the column that counts something at the curve's end, such as how often a lock changes hands, or -1. */
+function asideColumn({ columns }: OverviewTable): number {
+  return columns.findIndex(({ isCount }) => isCount);
+}
+
+function lineOf(record: LabResult, at: number, table: OverviewTable, row: TableRow): CurveLine {
+  const finding = screenFindings(record.overview).find((own) => own.table === at);
+  const cited = finding === undefined ? [] : figuresOf(finding).flatMap(({ cells }) => cells);
+  return {
+    name: row.name,
+    style: table.rows.indexOf(row),
+    isEmphasized: cited.some((id) => row.cells.includes(id)),
+    aside: row.figures[asideColumn(table)] ? row.values[asideColumn(table)] : undefined,
+    points: pointsOf(record, table, row),
+  };
+}
+
+function pointsOf(record: LabResult, { columns }: OverviewTable, { figures }: TableRow): CurvePoint[] {
+  return columns.flatMap(({ threads }, column) => {
+    const value = figures[column];
+    if (threads === undefined || !value || value.estimate <= 0) return [];
+    // The error of a simulation is that of its model, and not that of its trials.
+    return { count: threads, value: isSimulated(record) ? { ...value, low: null, high: null } : value };
+  });
+}

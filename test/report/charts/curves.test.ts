@@ -1,0 +1,97 @@
+import { expect, test } from 'vitest';
+import { type Curves, curveNotes, panelCharts, panelsPerRow } from '../../../src/report/charts/curves.ts';
+import { spreadLabels } from '../../../src/report/charts/end-labels.ts';
+import { groupedBars } from '../../../src/report/charts/grouped-bars.ts';
+import { chartCsv } from '../../../src/report/page/chart-csv.ts';
+
+type Options = {
+  scales: { y: { min: number; max: number } };
+  plugins: { annotation: { annotations: object } };
+};
+
+const SIZE = { widthPx: 400, heightPx: 300 };
+
+function line(name: string, values: Record<number, number>, unit = 'M/s') {
+  const points = Object.entries(values).map(([count, estimate]) => ({
+    count: Number(count),
+    value: { cells: [], quantity: 'rate', unit, estimate, low: null, high: null },
+  }));
+  return { name, style: 0, points };
+}
+
+const machines: Curves = {
+  title: 'Locks',
+  notes: [],
+  panels: [
+    { title: 'laptop', lines: [line('tas', { 1: 70, 8: 5 })], boundaries: [{ count: 8, name: 'all cores' }] },
+    { title: 'server', lines: [line('=mine', { 1: 50, 88: 0.25 })], boundaries: [{ count: 22, name: 'one socket' }] },
+  ],
+};
+
+test('panels share their axes, and have their own boundaries', () => {
+  const [laptop, server] = panelCharts(machines, SIZE).map(({ options }) => options as unknown as Options);
+  expect(laptop.scales).toEqual(server.scales);
+  expect(laptop.scales.y.min).toBeLessThan(0.25);
+  expect(laptop.scales.y.max).toBeGreaterThan(70);
+  expect(laptop.plugins.annotation.annotations).toMatchObject({ 'all cores': { xMin: 8 } });
+  expect(Object.keys(server.plugins.annotation.annotations)).toEqual(['one socket']);
+});
+
+test('each line ends in its name and its last value, and there is no legend', () => {
+  const charts = panelCharts(machines, SIZE);
+  expect(charts.map(({ data }) => data.datasets[0].endLabel)).toEqual([
+    ['tas', '5.0 M/s'],
+    ['=mine', '250 k/s'],
+  ]);
+  expect(charts[0].options.plugins).toMatchObject({ legend: { display: false } });
+});
+
+test('the note says which direction is faster', () => {
+  const times = {
+    ...machines,
+    panels: [{ title: '', lines: [line('central', { 2: 90, 4: 200 }, 'ns')], boundaries: [] }],
+  };
+  expect(curveNotes(machines)).toContain('higher');
+  expect(curveNotes(times)).toContain('lower');
+});
+
+test.for([
+  [1, 1],
+  [4, 4],
+  [5, 3],
+  [8, 4],
+])('of %i panels, %i stand in a row', ([count, perRow]) => {
+  expect(panelsPerRow({ ...machines, panels: Array(count).fill(machines.panels[0]) })).toBe(perRow);
+});
+
+test.for([
+  ['apart stay', [20, 60], [20, 60]],
+  ['that overlap stand around their mean', [50, 52, 54], [42, 52, 62]],
+  ['push their neighbours', [38, 50, 50], [36, 46, 56]],
+  ['stay inside the chart', [0, 1, 99, 100], [5, 15, 85, 95]],
+] as const)('labels %s', ([_, ys, middles]) => {
+  const labels = ys.map((y) => ({ y, heightPx: 10 }));
+  expect(spreadLabels(labels, 0, 100)).toEqual(middles);
+});
+
+test('the CSV of a curve has every point of every panel, and no formula', () => {
+  const lines = chartCsv(panelCharts(machines, SIZE) as never).split('\n');
+  expect(lines[0]).toBe('series,threads,M/s,low,high,description');
+  expect(lines[2]).toMatch(/^laptop: tas,8,5,,,/);
+  expect(lines[4]).toMatch(/^server: =mine,88,0.25,,,'=mine/);
+});
+
+test('the CSV of bars is in the unit of their axis, and a bar without a value has none', () => {
+  const bars = [
+    { name: 'fast', value: 2e6, low: 1e6, high: 3e6 },
+    { name: 'broken', value: null, word: 'failed', why: 'It lost an item.' },
+  ];
+  const scale = { unit: 'M items/s', divisor: 1e6 };
+  const chart = groupedBars({ names: ['fast', 'broken'], series: [{ style: {}, bars }], scale, title: [scale.unit] });
+  const lines = chartCsv([chart as never]).split('\n');
+  expect(lines.slice(0, 3).map((text) => text.split(',').slice(1, 5))).toEqual([
+    ['M items/s', 'row', 'low', 'high'],
+    ['2', 'fast', '1', '3'],
+    ['', 'broken', '', ''],
+  ]);
+});
