@@ -64,18 +64,10 @@ function addUntilStop(counter: Words, control: Words, mine: Words, self: i32): v
   leave(control); // all additions are done
 }
 
-/**
- * Returns the failed attempts. Unrolled, since a loop's checks take nearly as long as an addition to a per-thread counter.
- *
- * @param times - a multiple of 3, as LOOK_MASK is.
- */
+/** Returns the failed attempts. It is a bare loop, since the checks above take as long as an addition to a per-thread counter. */
 function addRepeatedly(counter: Words, self: i32, times: i32): i32 {
   let failed: i32 = 0;
-  for (let i: i32 = 0; i < times; i = (i + 3) | 0) {
-    failed = (failed + add(counter, self, 1)) | 0;
-    failed = (failed + add(counter, self, 1)) | 0;
-    failed = (failed + add(counter, self, 1)) | 0;
-  }
+  for (let i: i32 = 0; i < times; i++) failed = (failed + add(counter, self, 1)) | 0;
   return failed;
 }
 

@@ -2,18 +2,18 @@
 import type { CounterSpec, i32, Words } from '../../src/contract.ts';
 import { DEFAULT_ALGORITHMS } from '../../src/library/defaults.ts';
 import { type Counter, counter } from '../../src/library/index.ts';
-import { Attached } from '../ring/_attached.ts';
 import { objectFields, optionsOf, threadLimit } from './_object.ts';
 
-const totals = new Attached<Counter>();
+/** It is a variable, because V8 would fold the fields of a constant handle into the loop, which it cannot do in most programs. */
+let total: Counter;
 
 export function add(words: Words, self: i32, amount: i32): i32 {
-  totals.last.add(amount);
+  total.add(amount);
   return 0;
 }
 
 export function read(words: Words): i32 {
-  return totals.last.value | 0;
+  return total.value | 0;
 }
 
 /**
@@ -37,7 +37,9 @@ export function counterObject(
       args: (params) => optionsOf({ threads: threadsOption(params), algorithm }),
       variable: 'total',
       algorithm,
-      attach: (handle, words) => totals.add(words, handle),
+      attach(handle) {
+        total = handle;
+      },
     }),
     title: `The library’s counter() with ${algorithm ?? `its default, ${spec.name}`}`,
     restrictions,
