@@ -1,6 +1,4 @@
-import { once as event } from 'node:events';
 import { runInNewContext } from 'node:vm';
-import { Worker } from 'node:worker_threads';
 import { describe, expect, test } from 'vitest';
 import { condition, mutex, once, rwlock, semaphore } from '../../src/library/index.ts';
 
@@ -44,11 +42,4 @@ test('a generator function is rejected, because its body would run after the rel
 
 test.each(OTHERS)('%o is an ordinary result', (result) => {
   expect(mutex().run(() => result as never)).toBe(result);
-});
-
-test.for(['ring().push(1, -1)', 'channel().send(1, null)'])('CROSSCORE_CHECK=1 rejects %s', async (call) => {
-  const index = new URL('../../src/library/index.ts', import.meta.url);
-  const code = `import('${index}').then((crosscore) => crosscore.${call})`;
-  const worker = new Worker(code, { eval: true, env: { CROSSCORE_CHECK: '1' } });
-  await expect(event(worker, 'exit')).rejects.toThrow('Expected a timeout');
 });

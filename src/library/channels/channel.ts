@@ -16,14 +16,7 @@ import { createData } from '../shared.ts';
 import { isThenable } from '../thenable.ts';
 import { nowMs } from '../threads/host.ts';
 import { Backoff } from '../waiting/backoff.ts';
-import {
-  type AwaitOptions,
-  type Cancel,
-  progressOf,
-  requireTimeout,
-  requireTimeoutIfChecked,
-  signalOf,
-} from '../waiting/limits.ts';
+import { type AwaitOptions, type Cancel, progressOf, requireTimeout, signalOf } from '../waiting/limits.ts';
 import { type ItemWriter, putItem } from '../waiting/put-item.ts';
 import { MAX_BYPASSES } from '../waiting/ticket.ts';
 import type { Attempt } from '../waiting/wait.ts';
@@ -168,7 +161,7 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
    * @throws RangeError if the message is too long, TypeError if it cannot be copied, Closed if the channel is closed.
    */
   send(message: T, timeoutMs?: number): boolean {
-    requireTimeoutIfChecked(timeoutMs);
+    requireTimeout(timeoutMs);
     return this.#put(this.#encode(message), timeoutMs, 'send()');
   }
 
@@ -177,7 +170,7 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
    * closed and empty.
    */
   receive(timeoutMs?: number): T | undefined {
-    requireTimeoutIfChecked(timeoutMs);
+    requireTimeout(timeoutMs);
     return this.#take(this.#takeOne, timeoutMs, 'receive()');
   }
 

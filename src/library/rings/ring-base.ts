@@ -11,7 +11,7 @@ import { isPair } from '../queues/seal.ts';
 import type { Source } from '../queues/selection.ts';
 import { isThenable } from '../thenable.ts';
 import { nowMs } from '../threads/host.ts';
-import { type AwaitOptions, progressOf, requireTimeoutIfChecked, signalOf } from '../waiting/limits.ts';
+import { type AwaitOptions, progressOf, requireTimeout, signalOf } from '../waiting/limits.ts';
 import { type ItemWriter, putItem } from '../waiting/put-item.ts';
 import { type PutAttempt, Waiters } from '../waiting/waiters.ts';
 import type { RingData } from './ring-calls.ts';
@@ -72,7 +72,7 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
    * @throws Closed if the ring is closed; its `pushed` says how many of the items were accepted before.
    */
   pushMany(items: Readonly<Batch>, timeoutMs?: number): number {
-    requireTimeoutIfChecked(timeoutMs);
+    requireTimeout(timeoutMs);
     const total = this.countOf(items);
     const pushed = this.pushSome(items, 0, true);
     return pushed === total ? pushed : this.#blockToPushMany({ items, total, pushed }, timeoutMs);
@@ -83,7 +83,7 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
    * ring is closed and empty.
    */
   popMany(into: Batch, timeoutMs?: number): number {
-    requireTimeoutIfChecked(timeoutMs);
+    requireTimeout(timeoutMs);
     this.requireRoom(into);
     return this.popSome(into, true) || this.#blockToPopMany(into, timeoutMs);
   }

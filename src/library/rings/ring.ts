@@ -11,7 +11,7 @@ import { CONSUMERS, endpointLayout, PRODUCERS, type QueueOptions, withCloseRule 
 import type { Fields, RecordOf, ScalarType } from '../queues/fields.ts';
 import { REJECTED } from '../queues/in-flight.ts';
 import { createData } from '../shared.ts';
-import { requireTimeoutIfChecked } from '../waiting/limits.ts';
+import { requireTimeout } from '../waiting/limits.ts';
 import { RingBase } from './ring-base.ts';
 import { type RingData, ringOf, stageWords } from './ring-calls.ts';
 import { Consumer, Producer } from './ring-ends.ts';
@@ -150,7 +150,7 @@ export class Ring extends RingBase<number, Words> {
 
   /** Append an item, blocking while the ring is full. Returns false on a timeout. */
   push(item: number, timeoutMs?: number): boolean {
-    requireTimeoutIfChecked(timeoutMs);
+    requireTimeout(timeoutMs);
     return this.tryPush(item) || this.blockToPush(item, timeoutMs);
   }
 
@@ -159,7 +159,7 @@ export class Ring extends RingBase<number, Words> {
    * and empty.
    */
   pop(timeoutMs?: number): number | undefined {
-    requireTimeoutIfChecked(timeoutMs);
+    requireTimeout(timeoutMs);
     return this.tryPop() ?? this.blockToPop(timeoutMs);
   }
 

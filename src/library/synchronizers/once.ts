@@ -5,7 +5,7 @@ import { OWN, READY } from '../control.ts';
 import { codedError } from '../memory/errors.ts';
 import { createData, Shared, type SharedData } from '../shared.ts';
 import { findSeat, holdsOf, takeSeat } from '../threads/seats.ts';
-import { type AwaitOptions, requireTimeoutIfChecked, signalOf } from '../waiting/limits.ts';
+import { type AwaitOptions, requireTimeout, signalOf } from '../waiting/limits.ts';
 import { Waiters } from '../waiting/waiters.ts';
 import { callSection, during, type Section, tooLate } from './section.ts';
 
@@ -41,7 +41,7 @@ export class Once extends Shared {
    * @throws Error named TimeoutError if the other thread has not finished after `timeoutMs`.
    */
   run(initialize: Section<void>, timeoutMs?: number): boolean {
-    requireTimeoutIfChecked(timeoutMs);
+    requireTimeout(timeoutMs);
     const isMine = this.#begin() ?? this.#block(timeoutMs);
     if (isMine === undefined) throw tooLate('run()', timeoutMs);
     if (!isMine) return false;

@@ -5,7 +5,7 @@ import { codedError, rangeError, typeError } from '../memory/errors.ts';
 import { quoted, typeName } from '../memory/quoted.ts';
 import { strayOption } from '../options.ts';
 
-/** With CROSSCORE_CHECK=1 every misuse that can be noticed is an error, whatever noticing it costs. */
+/** With CROSSCORE_CHECK=1 a wait without a timeout ends with an error in workers too. */
 export const CHECKS_ALL: boolean = process.env.CROSSCORE_CHECK === '1';
 
 /**
@@ -29,11 +29,6 @@ export interface Cancel {
 /** Blocking methods call it first: otherwise a wrong timeout would be noticed only when a call has to wait. */
 export function requireTimeout(timeoutMs: number | undefined): void {
   if (timeoutMs !== undefined && !(typeof timeoutMs === 'number' && timeoutMs >= 0)) rejectTimeout(timeoutMs);
-}
-
-/** For the methods that released programs may call with any timeout, as long as they need not wait. */
-export function requireTimeoutIfChecked(timeoutMs: number | undefined): void {
-  if (CHECKS_ALL) requireTimeout(timeoutMs);
 }
 
 function rejectTimeout(timeoutMs: unknown): never {
