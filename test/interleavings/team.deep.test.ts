@@ -22,6 +22,8 @@ const budget = {
   required: { bound: 2, timeoutMs: Infinity },
 };
 const LENGTH = 3;
+/** The last check for writes needs every member, and the caller blocks for it. */
+const CHECK_ALL = ASYNC | STATIC;
 
 /** With plain accesses, so a missing synchronization is a data race. */
 function increment(from: number, to: number, cells: unknown, amount: number): void {
@@ -29,7 +31,7 @@ function increment(from: number, to: number, cells: unknown, amount: number): vo
 }
 
 function work(library: Library, memory: parts.TeamMemory, self: number): void {
-  const data = { value: memory.partials, requireUnchanged() {}, restore() {} } as unknown as DataCopy;
+  const data = { value: memory.partials, isTiny: true, requireUnchanged() {}, restore() {} } as unknown as DataCopy;
   library.runLoop(memory, self, new library.BoundBodies([increment], data, memory.args, true), () => {});
 }
 
@@ -44,9 +46,11 @@ const caller =
         memory,
         { body: 0, from: 0, to: LENGTH, grain: 1, isStatic, keeps: parts.NOTHING, args: [2 ** round] },
         LENGTH,
+        true,
       );
       own.fork(kind);
-      if (kind & ASYNC) await own.joinAsync();
+      if (kind === CHECK_ALL && round > 0) own.join();
+      else if (kind & ASYNC) await own.joinAsync();
       else {
         work(library, memory, 0);
         own.join();
@@ -113,6 +117,7 @@ function ownData(kinds: readonly number[]): TeamScenario {
 const SCENARIOS = {
   'loops with their own data': ownData([0, STATIC, 0]),
   'a static async loop': rounds(2, [ASYNC | STATIC], [0, 1]),
+  'a check after a blocking loop': rounds(2, [0, CHECK_ALL], [0, 1]),
   'a member dies in a static loop': death(STATIC),
   'a member dies in a dynamic loop': death(0),
   'dynamic loops': rounds(2, [0, 0, 0], [1]),

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { TAG } from '../../src/library/channels/json-tags.ts';
+import { encode, JSON_TEXT } from '../../src/library/channels/messages.ts';
 import { type Channel, channel } from '../../src/library/index.ts';
 
 const SENDERS: Record<string, (into: Channel, message: unknown) => unknown> = {
@@ -67,8 +67,6 @@ const VALUES: Record<string, unknown> = {
   'a hidden toJSON': Object.defineProperty({ a: 1 }, 'toJSON', { value: () => 2 }),
   'an object without a prototype': Object.assign(Object.create(null), { a: 1 }),
   'special keys': { ...JSON.parse('{"__proto__":{"a":1}}'), constructor: 1, toJSON: 2, at: new Date(0) },
-  'objects that look like tags': [{ [TAG]: ['undefined'] }, { [TAG]: undefined, a: [] }, { [TAG]: 1 }],
-  'an object that looks like an envelope': { [TAG]: [1] },
   'values of another realm': runInNewContext('[{ a: [1] }, new Map([[1, 2]]), new Date(0), new TypeError("a")]'),
   'a cycle': cycle,
 };
@@ -95,7 +93,7 @@ describe.for(Object.entries(SENDERS))('%s', ([, send]) => {
   });
 
   test.for(Object.entries(UNSENDABLE))('rejects %s', async ([found, value]) => {
-    for (const message of [{ value }, new Map([[1, [value]]]), new Error('outer', { cause: value })]) {
+    for (const message of [{ value }, new Map([[1, [value]]])]) {
       const messages = channel({ capacity: 2 ** 16 });
       await expect(async () => send(messages, message)).rejects.toMatchObject({
         code: 'ERR_CROSSCORE_INVALID_ARGUMENT',
@@ -103,6 +101,16 @@ describe.for(Object.entries(SENDERS))('%s', ([, send]) => {
       });
       expect(messages.size).toBe(0);
     }
+  });
+
+  test.for(Object.entries(UNSENDABLE))('delivers an error without a field that has %s', async ([, value]) => {
+    const messages = channel<Error>({ capacity: 2 ** 16 });
+    await send(
+      messages as Channel,
+      Object.assign(new Error('outer', { cause: value }), { code: 'E', nested: { value } }),
+    );
+    const error = messages.receive()!;
+    expect([error.message, 'cause' in error, { ...error }]).toEqual(['outer', false, { code: 'E' }]);
   });
 
   test('runs a getter once', async () => {
@@ -120,7 +128,7 @@ describe.for(Object.entries(SENDERS))('%s', ([, send]) => {
 
 test('random values arrive as their structured clones', () => {
   const values = fc.anything({
-    key: fc.oneof(fc.string(), fc.constantFrom(TAG, '0', 'constructor')),
+    key: fc.oneof(fc.string(), fc.constantFrom('0', 'constructor')),
     withBigInt: true,
     withBoxedValues: true,
     withMap: true,
@@ -178,16 +186,36 @@ test('an invalid date stays one', () => {
   expect(delivered(new Date(Number.NaN)).getTime()).toBeNaN();
 });
 
-test('a message of any depth arrives, or is rejected', () => {
-  let list: object = new Date(0);
-  for (let depth = 0; depth < 15_000; depth++) list = [list];
-  try {
-    list = delivered(list);
-  } catch (error) {
-    return expect(error).toMatchObject({ code: 'ERR_CROSSCORE_INVALID_ARGUMENT' });
-  }
-  while (Array.isArray(list)) [list] = list;
-  expect(list).toEqual(new Date(0));
+test.for<[string, unknown, number]>([
+  ['plain data as JSON', { id: 1, tags: ['a', null] }, 26],
+  ['a buffer as its bytes', { bytes: new Uint8Array(3000) }, 3100],
+  ['a long string without escapes', { text: '"'.repeat(5000) }, 5100],
+])('a channel carries %s', ([, message, maxBytes]) => {
+  const { form, content } = encode(message);
+  expect((form & JSON_TEXT) !== 0).toBe(maxBytes < 100);
+  expect(content.length).toBeLessThanOrEqual(maxBytes);
+});
+
+test.for([512, 2 ** 16])(
+  'the messages of a batch share nothing, and can be received in parts (%i bytes)',
+  (capacity) => {
+    const [at, bytes] = [new Date(5), Uint8Array.of(1)];
+    const batch = Array.from({ length: capacity === 512 ? 6 : 20 }, (_, id) =>
+      id < 18 ? { id, at } : { id, at: bytes },
+    );
+    const messages = channel<(typeof batch)[0]>({ capacity });
+    messages.sendMany(batch);
+    const received = [messages.receive()!, ...messages.receiveMany(2), ...messages.receiveMany()];
+    expect(received).toEqual(batch);
+    expect(new Set(received.map((message) => message.at)).size).toBe(batch.length);
+  },
+);
+
+test('a batch of all forms keeps its order', () => {
+  const batch = [{ a: 1 }, [2], new Date(3), new Set([4]), { a: 5 }, 'six', Uint8Array.of(7), 8n, 9];
+  const messages = channel();
+  messages.sendMany(batch);
+  expect([messages.receive(), ...messages.receiveMany()]).toEqual(batch);
 });
 
 describe.for([

@@ -4,7 +4,7 @@ import { MessagePort } from 'node:worker_threads';
 import { expect, test } from 'vitest';
 import { pool, ring, team } from '../../src/library/index.ts';
 import { Posted } from '../../src/library/pool/pool-values.ts';
-import { cloneValue } from '../../src/library/threads/clone.ts';
+import { cloneValue } from '../../src/library/values/clone.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 
 const FUNCTIONS = new URL(`data:text/javascript,

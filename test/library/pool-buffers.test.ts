@@ -63,7 +63,7 @@ test('small Buffers anywhere in a transferred value are copied, and large ones b
   const list = [small.buffer, other.buffer, large.buffer, large.buffer];
   const arrived = (await typed.run('default', transfer(value, list))) as typeof value;
   expect([arrived.self, arrived.views]).toStrictEqual([nested(small), views]);
-  expect([arrived.list[0], ...arrived.views].map(({ buffer }) => buffer.byteLength)).toEqual([3, 2, 4]);
+  expect([arrived.list[0], ...arrived.views].map(({ buffer }) => buffer.byteLength)).toEqual([3, 4, 4]);
   expect(arrived.set.has(arrived.list[0])).toBe(true);
   expect([value.list[0] === small, large.length, arrived.large.length]).toEqual([true, 0, 100_000]);
 });

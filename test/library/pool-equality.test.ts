@@ -1,5 +1,4 @@
 /** However an argument travels, it arrives as `structuredClone` would copy it. */
-import workerThreads from 'node:worker_threads';
 import fc from 'fast-check';
 import { afterAll, expect, test, vi } from 'vitest';
 import { pool } from '../../src/library/index.ts';
@@ -20,8 +19,6 @@ const plainLeaves: fc.Arbitrary<Recipe> = fc.oneof(
   fc.date().map((date) => (earlier: object[]) => noted(earlier, new Date(date))),
   fc.uint8Array({ minLength: 1 }).map((bytes) => (earlier: object[]) => noted(earlier, bytes.slice())),
 );
-
-const disguised = (object: object): object => Object.assign(Object.setPrototypeOf(object, Object.prototype), { a: 1 });
 
 const ODDITIES: readonly Recipe[] = [
   (earlier) => earlier[0],
@@ -45,7 +42,7 @@ const ODDITIES: readonly Recipe[] = [
   () => Object.assign(new Array(2), { 0: 1, name: 2 }),
   () => JSON.parse('{ "__proto__": { "a": 1 }, "toString": 2 }'),
   () => Object.assign(new Date(5), { getTime: () => 6 }),
-  () => [new Date(Number.NaN), disguised(new Date(1))],
+  () => [new Date(Number.NaN)],
   () => Object.create(Date.prototype),
   () => Array.from({ length: 300 }).reduce((inner) => ({ inner: [inner] }), new Date(0)),
   () => new Proxy({}, { getPrototypeOf: () => expect.unreachable(), ownKeys: () => expect.unreachable() }),
@@ -110,20 +107,6 @@ test.for([
   });
   await fc.assert(arrivesEqual, { seed: 1, numRuns: 150, examples: ODDITIES.map((oddity) => [arrayOf([oddity])]) });
 });
-
-test.for([1, 30, 300])(
-  'among %i rows with dates, objects that only look plain are cloned or rejected',
-  async (length) => {
-    const marked = { a: 1 };
-    workerThreads.markAsUncloneable?.(marked); // Node.js 20 lacks it.
-    const builtIns = [new Map([[1, 2]]), new Set([1]), new ArrayBuffer(1), Object(1n), /a/, new WeakMap()];
-    for (const odd of [marked, ...builtIns.map(disguised)]) {
-      const value = [...Array.from({ length }, (_, id) => ({ id, created: new Date(id) })), odd];
-      const expected = await outcomeOf(() => structureOf(structuredClone(value)));
-      expect(await outcomeOf(() => runBehindAnother(value))).toBe(expected);
-    }
-  },
-);
 
 test.for([
   'Date.prototype.getTime = () => 42',

@@ -2,7 +2,8 @@
 import { runInNewContext } from 'node:vm';
 import { afterAll, expect, test } from 'vitest';
 import { pool } from '../../src/library/pool/pool.ts';
-import { pack, unpack } from '../../src/library/pool/pool-errors.ts';
+import { pack } from '../../src/library/pool/pool-errors.ts';
+import { unpack } from '../../src/library/values/notes.ts';
 
 const workers = pool({ threads: 1 });
 afterAll(() => workers.close());

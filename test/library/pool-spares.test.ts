@@ -1,7 +1,6 @@
 /** Spare copies, with which large calls go to busy threads. */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { channel, open, pool, transfer } from '../../src/library/index.ts';
-import { mayHaveGetters } from '../../src/library/pool/pool-getters.ts';
 import { ValuePort } from '../../src/library/pool/pool-port.ts';
 import { SparePolicy } from '../../src/library/pool/pool-spares.ts';
 import { Posted } from '../../src/library/pool/pool-values.ts';
@@ -130,18 +129,6 @@ test('getters and transfers take effect once, and a deep value is not deserializ
   const lengths = await Promise.all(values.map((value) => workers.run(value, moduleOf('(list) => list.length'))));
   expect([lengths, get.mock.calls.length, moved.byteLength]).toEqual([[0, 2, 2, 2], 1, 0]);
   expect(clone).not.toHaveBeenCalled();
-});
-
-test('a getter is found wherever cloning would run it', () => {
-  const withGetter = (object: object, key: PropertyKey) =>
-    Object.defineProperty(object, key, { get: () => expect.unreachable(), enumerable: true });
-  const lazy = withGetter({}, 'field');
-  const holders = [withGetter([0], 0), withGetter([0], 'name'), new Map([[lazy, 1]]), new Set([lazy])];
-  for (const holder of [...holders, new Error('', { cause: lazy }), [...Array(2000).keys(), lazy]])
-    expect(mayHaveGetters({ holder })).toBe(true);
-  const cycle: unknown[] = [rows(3), new Date(), new Map([[1, {}]]), channel(), Buffer.alloc(1)];
-  cycle.push(cycle);
-  expect(mayHaveGetters(cycle)).toBe(false);
 });
 
 test('the arguments of aborted calls do not pile up behind a task that never ends', async () => {

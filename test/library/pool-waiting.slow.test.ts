@@ -7,7 +7,7 @@ import { channel, open, pool, transfer } from '../../src/library/index.ts';
 import { Encoded } from '../../src/library/pool/pool-encoding.ts';
 import { ValuePort } from '../../src/library/pool/pool-port.ts';
 import { SparePolicy } from '../../src/library/pool/pool-spares.ts';
-import { Parked, Posted, parcelOf } from '../../src/library/pool/pool-values.ts';
+import { Parked, Posted, parcelOf, type Unpacked } from '../../src/library/pool/pool-values.ts';
 import { copyToWait } from '../../src/library/pool/pool-waiting.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 import type * as Calls from './pool/calls.ts';
@@ -26,7 +26,7 @@ function busyPool() {
 
 function formOf(value: unknown, pendingCalls = 1): unknown {
   const target = { keepsBuffers: false };
-  const copy = copyToWait(parcelOf(value, target) as Posted, target, pendingCalls, new SparePolicy(1));
+  const copy = copyToWait(parcelOf(value, target) as Unpacked, target, pendingCalls, new SparePolicy(1));
   if (copy instanceof Parked) copy.port.close();
   return copy.constructor;
 }
@@ -53,13 +53,6 @@ test('the size of an argument decides how it waits, wherever its bulk is', () =>
   ];
   for (const value of cheap) expect(formOf(value)).toBe(Posted);
   expect(formOf(rows(200), 100_000)).toBe(Posted);
-});
-
-test('after a futile attempt, dates are not encoded for some calls, whereas other values are', () => {
-  const target = { keepsBuffers: false };
-  const values = [[new Date(), new Map()], [1], ...Array(40).fill([new Date()])];
-  const areEncoded = values.map((value) => parcelOf(value, target) instanceof Encoded);
-  expect([...areEncoded.slice(0, 3), areEncoded.at(-1)]).toEqual([false, true, false, true]);
 });
 
 test.for([20, 100, 1000])('%i rows are read at the call, and not deserialized by the caller', async (count) => {

@@ -1,7 +1,7 @@
 /** Test set-ups often replace `structuredClone` with a JSON round trip, which copies shared memory and rejects little. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { pool, team, transfer } from '../../src/library/index.ts';
-import { cloneValue } from '../../src/library/threads/clone.ts';
+import { cloneValue } from '../../src/library/values/clone.ts';
 
 const byJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 

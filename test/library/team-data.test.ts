@@ -47,13 +47,12 @@ test.each([1025, 2 ** 30])('a write to an array of %i holes fails the loop, also
   expect([out.length, Object.keys(out), copy.restore()]).toEqual([length, [], undefined]);
 });
 
-test.each([2, 0.5, 'text'])('every loop that writes to a long array of %s fails, and no other', (element) => {
-  threads.setData({ rows: [[1], new Array(1000).fill(element)] });
+test.each([2, 0.5, 'text'])('a write to a long array of %s is found, and nothing else', (element) => {
   for (const writer of [0, 1]) {
-    threads.for('writeAt', EACH, -1);
+    threads.setData({ rows: [[1], new Array(1000).fill(element)] });
+    expect(threads.collect('firstOfRow', EACH, 1)).toEqual([element, element]);
     expect(() => threads.for('writeAt', EACH, writer)).toThrow('has written');
   }
-  expect(threads.collect('firstOfRow', EACH, 1)).toEqual([element, element]);
 });
 
 test.each([0, 1])('a write of thread %i is undone if its function then throws', (writer) => {
@@ -92,7 +91,8 @@ test.each([1, 0.5, 'text'])('writes to several of many small arrays with %s are 
   rows[7][0] = -0;
   rows[9].unshift(rows[8].pop()!); // end to end, the elements are the same
   rows[2999][2] = 'other';
-  expect([copy.restore(), copy.restore()]).toEqual(['data.7', undefined]);
+  expect(copy.restore()).toBe(rows[7]);
+  expect(copy.restore()).toBeUndefined();
   expect(rows).toEqual(data);
 });
 
@@ -148,18 +148,18 @@ test('an error inside a result of collect() keeps its fields', async () => {
   expect(loops.collect('default', EACH).flat()).toMatchObject([{ code: 'EBAD' }, { code: 'EBAD' }]);
 });
 
-test.each([2, 1000])('a named property that a later loop adds to an array of %i numbers fails that loop', (length) => {
-  threads.setData({ rows: [[1], new Array(length).fill(2)] });
+test.each([2, 1000])('a named property that a loop adds to an array of %i numbers is found and removed', (length) => {
+  const data = { rows: [[1], new Array(length).fill(2)] };
   for (const writer of [0, 1]) {
-    threads.for('writeBefore', EACH, -1);
+    threads.setData(data);
     expect(() => threads.for('writeBefore', EACH, writer)).toThrow('has written to data.rows.1');
+    expect(threads.collect('echo', EACH)).toStrictEqual([data, data]);
   }
-  expect(threads.collect('echo', EACH)).toStrictEqual(Array(2).fill({ rows: [[1], new Array(length).fill(2)] }));
 });
 
 test('an array with holes and a named property is not mistaken for a changed one', () => {
   const copy = copyOf(Object.assign(new Array(200), { 1: 7, unit: 'm' }));
   expect(copy.restore()).toBeUndefined();
   Object.assign(copy.value as object, { unit: 'km' });
-  expect(copy.restore()).toBe('data');
+  expect(copy.restore()).toBe(copy.value);
 });

@@ -4,12 +4,16 @@
  */
 import { types } from 'node:util';
 import type { i32 } from '../../contract.ts';
-import { toJson } from './json-writer.ts';
+import type { Copy } from '../values/copy.ts';
 import { JSON_ROWS, type RowFormat, STRING_ROWS } from './message-rows.ts';
-import { BATCH, CELL_BYTES, type Encoded, encodeArray, encodeText } from './messages.ts';
+import { copyMessage } from './message-values.ts';
+import { BATCH, CELL_BYTES, type Encoded, encodeArray, encodeCopies, encodedBytes, encodeText } from './messages.ts';
 
 /** A received string is a slice of its batch's text and keeps all of that in memory, so batches stay small. */
 const MAX_BATCH_BYTES = 2 ** 15;
+/** Creating a serializer takes longer than a small message, but a receiver of one message must read all before it. */
+const MAX_SERIALIZED_COUNT = 8;
+const MAX_SERIALIZED_FIELDS = 32;
 
 /** One object with declared fields. */
 export function encodeRow(message: unknown, rows: RowFormat): Encoded {
@@ -46,13 +50,43 @@ function packRun(messages: readonly unknown[], from: number, limit: i32, records
   else if (typeof first === 'string') {
     while (end < messages.length && typeof messages[end] === 'string') end++;
     pack(messages, from, end, STRING_ROWS, limit, records);
-  } else {
-    const texts = [toJson(first)];
-    for (; end < messages.length && typeof messages[end] !== 'string' && !types.isTypedArray(messages[end]); end++)
-      texts.push(toJson(messages[end]));
-    pack(texts, 0, texts.length, JSON_ROWS, limit, records);
-  }
+  } else return packValues(messages, from, limit, records);
   return end;
+}
+
+/** As `packRun`, for messages that are neither strings nor typed arrays. */
+function packValues(messages: readonly unknown[], from: number, limit: i32, records: Encoded[]): number {
+  const texts: string[] = [];
+  const copies: Copy[] = [];
+  const flushTexts = (): void => pack(texts, 0, texts.length, JSON_ROWS, limit, records);
+  let end = from;
+  for (; end < messages.length && typeof messages[end] !== 'string' && !types.isTypedArray(messages[end]); end++) {
+    const copy = copyMessage(messages[end]);
+    const joinsCopies = typeof copy !== 'string' && isSmall(copy) && copies.length < MAX_SERIALIZED_COUNT;
+    if (!joinsCopies && copies.length > 0) packCopies(copies.splice(0), limit, records);
+    if (typeof copy === 'string') {
+      texts.push(copy);
+      continue;
+    }
+    flushTexts();
+    texts.length = 0;
+    if (isSmall(copy)) copies.push(copy);
+    else records.push(encodeCopies([copy]));
+  }
+  flushTexts();
+  if (copies.length > 0) packCopies(copies, limit, records);
+  return end;
+}
+
+/** Messages with a common buffer would go on sharing it if they were serialized together. */
+function isSmall({ size, binaries }: Copy): boolean {
+  return size <= MAX_SERIALIZED_FIELDS && binaries.length === 0;
+}
+
+function packCopies(copies: readonly Copy[], limit: i32, records: Encoded[]): void {
+  const record = encodeCopies(copies);
+  if (copies.length === 1 || encodedBytes(record) <= limit) records.push(record);
+  else for (const copy of copies) records.push(encodeCopies([copy]));
 }
 
 function pack(

@@ -12,6 +12,7 @@ import type { i32, RecordRingSpec, Words } from '../../contract.ts';
 import { rangeError, typeError, withCode } from '../memory/errors.ts';
 import { typeName } from '../memory/quoted.ts';
 import { JSON_ROWS, type RowFormat, STRING_ROWS } from './message-rows.ts';
+import { deserialize } from './message-values.ts';
 import {
   arrayNameOf,
   BATCH,
@@ -22,6 +23,7 @@ import {
   encodedBytes,
   encodingOf,
   JSON_TEXT,
+  SERIALIZED,
   WIDE,
 } from './messages.ts';
 
@@ -88,6 +90,10 @@ export class Records {
 
   /** The messages of a batch from number `from` to before `to`. */
   readBatch(payload: i32, form: i32, from: i32, to: i32): unknown[] {
+    if (form === (SERIALIZED | BATCH)) {
+      const bytes = this.bytes.subarray(4 * payload + CELL_BYTES, 4 * payload + this.#messageBytes(payload));
+      return deserialize(bytes, to).slice(from);
+    }
     const cells = this.cells;
     const { width, textCell, read } = this.declared ?? (form & JSON_TEXT ? JSON_ROWS : STRING_ROWS);
     const rows = (payload >> 1) + 1;

@@ -11,7 +11,6 @@ import {
   generate,
   recordSource,
 } from '../queues/fields.ts';
-import { restoreTags } from './json-reader.ts';
 import { BATCH, JSON_TEXT, TEXT } from './messages.ts';
 
 /** Stores a message's cells from `row` on, and returns `text` with its strings appended. */
@@ -61,7 +60,7 @@ export const JSON_ROWS: RowFormat = {
   width: 1,
   textCell: 0,
   write: (json, cells, row, text) => writeString(`${json},`, cells, row, text),
-  read: (_cells, _at, _count, text) => JSON.parse(`[${text.slice(0, -1)}]`).map(restoreTags),
+  read: (_cells, _at, _count, text) => JSON.parse(`[${text.slice(0, -1)}]`),
 };
 
 /** By declaration: channels with the same fields share their generated code, which V8 then optimizes only once. */

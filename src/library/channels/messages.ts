@@ -1,6 +1,6 @@
 /**
- * How messages lie in the records of a channel: cells, which only a batch has (message-batches.ts), then text or the bytes
- * of a typed array. The record's form says which; message-records.ts stores it.
+ * How messages lie in the records of a channel: cells, which only a batch has (message-batches.ts), then text, the bytes
+ * of a typed array or a serialized value. The record's form says which; message-records.ts stores it.
  *
  * Text takes one byte per character if all are Latin-1 and two if not, which preserves every string. Its length is known
  * before it is written.
@@ -10,15 +10,16 @@ import { types } from 'node:util';
 import type { i32 } from '../../contract.ts';
 import { typeName } from '../memory/quoted.ts';
 import { ARRAY_NAMES, arrayFrom, BEYOND_LATIN_1 } from '../payloads.ts';
-import { fromJson } from './json-reader.ts';
-import { toJson, Unsendable } from './json-writer.ts';
+import type { Copy } from '../values/copy.ts';
+import { copyMessage, deserialize, serialize, Unsendable } from './message-values.ts';
 
-/** The flags of a form. Without TEXT, the upper four bits are the typed array's index in ARRAY_NAMES. */
+/** The flags of a form. Without TEXT, the upper four bits are the typed array's index in ARRAY_NAMES, or all set for SERIALIZED. */
 export const TEXT: i32 = 1;
 export const JSON_TEXT: i32 = 2;
 export const WIDE: i32 = 4;
 export const BATCH: i32 = 8;
 const ARRAY_SHIFT: i32 = 4;
+export const SERIALIZED: i32 = 15 << ARRAY_SHIFT;
 
 export const CELL_BYTES: i32 = 8;
 const NO_CELLS: readonly number[] = [];
@@ -36,7 +37,15 @@ export interface Encoded {
 /** @throws TypeError if the message is none. */
 export function encode(message: unknown): Encoded {
   if (typeof message === 'string') return encodeText(TEXT, message);
-  return types.isTypedArray(message) ? encodeArray(message) : encodeText(TEXT | JSON_TEXT, toJson(message));
+  if (ArrayBuffer.isView(message) && types.isTypedArray(message)) return encodeArray(message);
+  const copy = copyMessage(message);
+  return typeof copy === 'string' ? encodeText(TEXT | JSON_TEXT, copy) : encodeCopies([copy]);
+}
+
+export function encodeCopies(copies: readonly Copy[]): Encoded {
+  const content = serialize(copies);
+  if (copies.length === 1) return { form: SERIALIZED, cells: NO_CELLS, content, isCopy: true };
+  return { form: SERIALIZED | BATCH, cells: [copies.length], content, isCopy: true };
 }
 
 export function encodeText(form: i32, content: string, cells = NO_CELLS): Encoded {
@@ -82,7 +91,8 @@ export function arrayNameOf(form: i32): string | undefined {
 export function decode(form: i32, from: Buffer, at: i32, end: i32): unknown {
   if (form & TEXT) {
     const text = from.toString(encodingOf(form), at, end);
-    return form & JSON_TEXT ? fromJson(text) : text;
+    return form & JSON_TEXT ? JSON.parse(text) : text;
   }
+  if (form === SERIALIZED) return deserialize(from.subarray(at, end), 1)[0];
   return arrayFrom(form >> ARRAY_SHIFT, from, at, end - at);
 }

@@ -1,8 +1,8 @@
 /** Typed arrays as the items and results of a map. */
 import { types } from 'node:util';
 import { typeName } from '../memory/quoted.ts';
-import { getName } from './pool-encoding.ts';
-import { hasLargeBuffer } from './pool-views.ts';
+import { getName } from '../values/buffers.ts';
+import { hasLargeBuffer } from '../values/views.ts';
 
 /** Any typed array. */
 export interface NumericArray extends ArrayBufferView, ArrayLike<number | bigint> {
@@ -29,7 +29,7 @@ export function classOf(array: NumericArray): NumericArrayClass {
   return Reflect.get(globalThis, typeName(array));
 }
 
-/** A typed array in a form that structured clone carries at any offset and length (pool-views.ts). */
+/** A typed array in a form that structured clone carries at any offset and length (values/views.ts). */
 export type PortableArray = NumericArray | Span;
 
 interface Span {

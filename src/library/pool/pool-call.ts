@@ -3,19 +3,19 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { i32 } from '../../contract.ts';
 import type { ErrorCode } from '../memory/errors.ts';
+import { unpack } from '../values/notes.ts';
 import { onAbort } from '../waiting/on-abort.ts';
 import type { Entry } from '../waiting/queue.ts';
-import { failure, type Packed, unpack } from './pool-errors.ts';
-import { CALL, FAILED, type Failure, RETURNED, type Target, type Task } from './pool-messages.ts';
+import { failure } from './pool-errors.ts';
+import { CALL, type Failure, RETURNED, type Target, type Task } from './pool-messages.ts';
 import type { SparePolicy } from './pool-spares.ts';
-import { type Parcel, Parked, Posted } from './pool-values.ts';
+import { type Parcel, Parked, Posted, type Unpacked } from './pool-values.ts';
 import { copyToWait } from './pool-waiting.ts';
 
 /** Settles a task of the kind CALL with the reply to it. */
 export function settle(call: Task & { resolve(result: unknown): void }, header: i32, value: unknown): void {
   if (header === RETURNED) call.resolve(value);
-  else if (header === FAILED) call.reject(unpack((value as Failure).cause));
-  else call.resolve(unpack(value as Packed));
+  else call.reject(unpack((value as Failure).cause));
 }
 
 export interface CallListener {
@@ -66,7 +66,7 @@ export class Call implements Task {
   keepArgument(pendingCalls: number, spares: SparePolicy): boolean {
     if (!this.#isBorrowed) return false;
     try {
-      this.#argument = copyToWait(this.#argument as Posted, this.target, pendingCalls, spares);
+      this.#argument = copyToWait(this.#argument as Unpacked, this.target, pendingCalls, spares);
       this.#isBorrowed = false;
       if (this.isOver) this.#closePort(); // A getter of the argument has aborted the call.
     } catch (cause) {

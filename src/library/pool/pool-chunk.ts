@@ -2,19 +2,22 @@
 import type { Transferable } from 'node:worker_threads';
 import type { Words } from '../../contract.ts';
 import { typeError } from '../memory/errors.ts';
+import { countSharedMemory } from '../memory/pressure.ts';
 import { typeName } from '../memory/quoted.ts';
 import { isThenable } from '../thenable.ts';
-import { classOf, fromPortable, isShared, type NumericArray, toPortable } from './pool-arrays.ts';
-import { isError, type Packed, pack, uncloneableItem } from './pool-errors.ts';
-import { copyOfResult } from './pool-items.ts';
+import { Copy, type Rules } from '../values/copy.ts';
+import type { Notes } from '../values/notes.ts';
+import { classOf, fromPortable, type NumericArray } from './pool-arrays.ts';
+import { pack } from './pool-errors.ts';
 import { type Chunk, type Failure, IS_WRITING, ITEM, type Results, type Target } from './pool-messages.ts';
-import { type Posted, postedFor } from './pool-values.ts';
+import { type Parcel, Posted, parcelOf } from './pool-values.ts';
 import { takeTransfer } from './transfer.ts';
 
 type Call = (item: unknown, index: number) => unknown;
 
 /** Results for shared memory are collected in a block of this length, which stays in the cache. */
 const BLOCK_LENGTH = 2048;
+const MIN_MOVED_BYTES = 2 ** 14;
 
 export class ChunkRun {
   readonly #chunk: Chunk;
@@ -22,12 +25,13 @@ export class ChunkRun {
   readonly #status: Words;
   readonly #items: ArrayLike<unknown>;
   readonly #into: NumericArray | undefined;
-  /** It takes the results for a shared `into`, to which nothing may be written once the map has settled. */
+  /** It takes the results for `into`, to which nothing may be written once the map has settled. */
   readonly #block: NumericArray | undefined;
-  /** The block, the chunk's own `into`, or a list. */
+  /** The block, or a list. */
   readonly #results: unknown[];
-  /** The errors that the function has returned are apart, so that they keep their fields. */
-  readonly #errors: [number, Packed][] = [];
+  /** The next item may overwrite a result, such as a scratch buffer, before its chunk is posted. */
+  readonly #rules: Rules;
+  #notes: Notes | undefined;
   readonly #transfer = new Set<Transferable>();
   #done = 0;
   /** The index of the item whose result is the first of `#results`. */
@@ -39,23 +43,22 @@ export class ChunkRun {
     this.#status = status;
     this.#items = Array.isArray(chunk.items) ? chunk.items : fromPortable(chunk.items);
     this.#into = chunk.into && fromPortable(chunk.into);
-    if (this.#into && isShared(this.#into))
-      this.#block = new (classOf(this.#into))(Math.min(BLOCK_LENGTH, this.#items.length));
-    this.#results = ((this.#block ?? this.#into) as unknown[] | undefined) ?? [];
+    this.#block = this.#into && new (classOf(this.#into))(Math.min(BLOCK_LENGTH, this.#items.length));
+    this.#results = (this.#block as unknown[] | undefined) ?? [];
+    this.#rules = { keepsBuffers: target.keepsBuffers, isKept: true, trims: () => true };
+    countSharedMemory(this, chunk.newBytes);
   }
 
   /** Rejects with what an item throws. */
-  async results(call: Call): Promise<Posted> {
+  async results(call: Call): Promise<Parcel> {
     const began = performance.now();
     // Ends with the chunk: each round adds a result at least.
     do {
       for (let pending = this.#callNext(call); pending; pending = this.#callNext(call)) this.#add(await pending);
     } while (this.#writeBlock() && this.#done < this.#items.length);
-    const into = this.#into;
-    if (into && !isShared(into)) this.#transfer.add(into.buffer as ArrayBuffer);
-    const results = into ? toPortable(into.subarray(0, this.#done)) : this.#results;
-    const reply: Results = { results, errors: this.#errors, elapsedMs: performance.now() - began };
-    return postedFor(this.#target, reply, [...this.#transfer]);
+    const reply: Results = { count: this.#done, elapsedMs: performance.now() - began };
+    if (this.#into) return parcelOf(reply, this.#target);
+    return new Posted({ ...reply, results: this.#results } satisfies Results, [...this.#transfer], this.#notes);
   }
 
   /** Stops the map in all threads now, as the pool may be busy for a long time before it reads the reply. */
@@ -66,8 +69,7 @@ export class ChunkRun {
 
   /** The results could not be posted. */
   failToSend(error: unknown): Failure {
-    const what = this.#chunk.into ? undefined : uncloneableItem(this.#results, this.#chunk.first);
-    return { ...this.fail(error), what };
+    return { ...this.fail(error), what: undefined };
   }
 
   /**
@@ -90,7 +92,7 @@ export class ChunkRun {
     }
   }
 
-  /** Moves the block to the shared `into`, unless the map has stopped. Returns whether it did. */
+  /** Moves the block to `into`, unless the map has stopped. Returns whether it did. */
   #writeBlock(): boolean {
     if (!this.#block) return false;
     const finished = this.#block.subarray(0, this.#done - this.#start);
@@ -108,18 +110,20 @@ export class ChunkRun {
       throw typeError(
         `Expected a ${typeof this.#results[0]} as result for the ${typeName(into)}, found ${result === null ? 'null' : typeof result}: return one, or leave out into.`,
       );
-    if (isError(result)) this.#errors.push([this.#done, pack(result)]);
-    this.#results[this.#done - this.#start] = isError(result) ? undefined : this.#valueToPost(result);
+    this.#results[this.#done - this.#start] = into || typeof result === 'string' ? result : this.#copyResult(result);
     this.#done++;
   }
 
-  /** Copies a result, or notes what `transfer` has marked in it. */
-  #valueToPost(result: unknown): unknown {
+  #copyResult(result: unknown): unknown {
     const moved = takeTransfer(result);
-    const isLast = this.#done === this.#items.length - 1; // it is posted before another item runs
-    if (!moved) return isLast ? result : copyOfResult(result, this.#target);
-    const [value, list] = moved;
-    for (const entry of list) this.#transfer.add(entry);
-    return value;
+    const copy = moved
+      ? Copy.of(moved[0], { ...this.#rules, transfer: moved[1] }, this.#notes)
+      : Copy.of(result, this.#rules, this.#notes);
+    this.#notes = copy.notes;
+    if (moved) for (const entry of moved[1]) this.#transfer.add(entry);
+    // Moving a buffer saves two more copies, but takes longer than those of a small one.
+    if (copy.ownBuffers)
+      for (const buffer of copy.ownBuffers) if (buffer.byteLength >= MIN_MOVED_BYTES) this.#transfer.add(buffer);
+    return copy.value;
   }
 }

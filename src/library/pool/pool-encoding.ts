@@ -3,13 +3,13 @@
  *
  * A value is encoded only if decoding gives exactly what `structuredClone` would: primitives, typed arrays that span their
  * buffer, dates, and trees of plain objects and dense arrays. Trying it runs none of the value's getters.
- * The exception is what JavaScript cannot see at a low cost: see pool-clone-check.ts.
  */
 import { types } from 'node:util';
 import type { i32 } from '../../contract.ts';
 import { ARRAY_NAMES, arrayFrom, BEYOND_LATIN_1 } from '../payloads.ts';
-import { clonesAsPlainData } from './pool-clone-check.ts';
-import { createDate, readTime } from './pool-dates.ts';
+import { getBuffer, getByteLength, getName } from '../values/buffers.ts';
+import { createDate, readTime } from '../values/dates.ts';
+import { isDense } from '../values/parts.ts';
 
 /**
  * A token is a tag, plus a length above its bits. The two words of a number or date follow their token, as does the index of a
@@ -25,8 +25,6 @@ const CONSTANTS: readonly unknown[] = [undefined, null, false, true];
 const MAX_WORDS = 128;
 /** The limit is higher for the argument of a call that waits, which would take two structured clones or a port. */
 export const MAX_WAITING_WORDS = 2048;
-/** With dates, a larger value takes longer to encode and check than to park. */
-const MAX_DATED_WORDS = 1536;
 /** The keys of a table's rows come early. */
 const MAX_SEARCHED_KEYS = 64;
 /** In an array of this length, the first element predicts the size of the others, which ends a futile attempt early. */
@@ -36,38 +34,22 @@ const MAX_CONTENT_BYTES = 17 * 1024;
 export const MAX_ENCODED_BYTES = 4 * MAX_WORDS + MAX_CONTENT_BYTES;
 const MAX_BIGINT = 2n ** 128n;
 
-/** A subclass or an own field may hide the built-in getters, which structured clone does not run either. */
-const builtIn = <T>(key: PropertyKey): (() => T) =>
-  Object.getOwnPropertyDescriptor(Object.getPrototypeOf(Int8Array.prototype), key)!.get!;
-export const getBuffer = /* @__PURE__ */ builtIn<ArrayBufferLike>('buffer');
-export const getByteLength = /* @__PURE__ */ builtIn<number>('byteLength');
-export const getName = /* @__PURE__ */ builtIn<string>(Symbol.toStringTag);
 /** For an array's element, three times as fast as `getOwnPropertyDescriptor`. */
-export const lookUpGetter: (key: PropertyKey) => unknown = /* @__PURE__ */ Reflect.get(
-  Object.prototype,
-  '__lookupGetter__',
-);
+const lookUpGetter: (key: PropertyKey) => unknown = /* @__PURE__ */ Reflect.get(Object.prototype, '__lookupGetter__');
 
 /** The buffer of a typed array that spans it, unless it is shared or resizable. */
-export function wholeBufferOf(view: ArrayBufferView, byteLength: number): ArrayBuffer | undefined {
+function wholeBufferOf(view: ArrayBufferView, byteLength: number): ArrayBuffer | undefined {
   if (byteLength === 0) return undefined; // It may be detached, which cloning reports.
   const buffer = getBuffer.call(view);
   return buffer instanceof ArrayBuffer && !buffer.resizable && buffer.byteLength === byteLength ? buffer : undefined;
 }
 
 /** Whether it is a plain object, or a plain array of at most `maxLength` elements. */
-export function isPlain(object: object, maxLength: number): boolean {
+function isPlain(object: object, maxLength: number): boolean {
   if (types.isProxy(object)) return false;
   const prototype = Object.getPrototypeOf(object);
   if (Array.isArray(object)) return prototype === Array.prototype && object.length <= maxLength;
   return prototype === Object.prototype && Object.prototype.toString.call(object) === '[object Object]';
-}
-
-/** Whether it has neither holes nor named fields. Indices come first among the keys. */
-export function isDense(array: readonly unknown[]): boolean {
-  const { length } = array;
-  const keys = Object.keys(array);
-  return keys.length === length && (length === 0 || keys[length - 1] === `${length - 1}`);
 }
 
 const float = new Float64Array(1);
@@ -86,12 +68,10 @@ export class Encoded {
   binary = '';
   /** Whether `encode` has failed for a number of words that may be within the limit for a call that waits. */
   mayFitIfWaiting = false;
-  hasDates = false;
-  #allowsDates = true;
   #keyBytes = 0;
   /** Shared keys count toward the limits each time, because those also bound the time to read the fields. */
   #savedWords = 0;
-  #maxWords: i32;
+  readonly #maxWords: i32;
 
   constructor(keepsBuffers: boolean, maxWords: i32 = MAX_WORDS) {
     this.#maxWords = maxWords;
@@ -113,13 +93,10 @@ export class Encoded {
   }
 
   /** `false`: the value must be posted. */
-  encode(value: unknown, allowsDates = true): boolean {
-    this.#allowsDates = allowsDates;
-    const seen: object[] = [];
-    if (!this.#add(value, seen)) return false;
+  encode(value: unknown): boolean {
+    if (!this.#add(value, [])) return false;
     this.isWide = this.text !== '' && BEYOND_LATIN_1.test(this.text);
-    if (this.#contentBytes() > MAX_CONTENT_BYTES || this.byteLength > MAX_ENCODED_BYTES) return false;
-    return !this.hasDates || clonesAsPlainData(value, seen);
+    return this.#contentBytes() <= MAX_CONTENT_BYTES && this.byteLength <= MAX_ENCODED_BYTES;
   }
 
   decode(): unknown {
@@ -151,7 +128,7 @@ export class Encoded {
 
   #fits(words: number): boolean {
     if (words <= this.#maxWords) return true;
-    this.mayFitIfWaiting = words <= (this.hasDates ? MAX_DATED_WORDS : MAX_WAITING_WORDS);
+    this.mayFitIfWaiting = words <= MAX_WAITING_WORDS;
     return false;
   }
 
@@ -176,9 +153,6 @@ export class Encoded {
   }
 
   #addDate(date: Date): boolean {
-    if (!this.#allowsDates) return false;
-    this.hasDates = true;
-    this.#maxWords = Math.min(this.#maxWords, MAX_DATED_WORDS);
     float[0] = readTime(date);
     this.tokens.push(DATE, floatWords[0], floatWords[1]);
     return true;

@@ -3,12 +3,13 @@ import { AsyncResource } from 'node:async_hooks';
 import type { i32, Words } from '../../contract.ts';
 import { allocateWords } from '../memory/blocks.ts';
 import type { ErrorCode } from '../memory/errors.ts';
+import { unpack } from '../values/notes.ts';
 import { onAbort } from '../waiting/on-abort.ts';
-import { classOf, fromPortable, isShared, type NumericArray, toPortable } from './pool-arrays.ts';
-import { failure, uncloneableItem, unpack } from './pool-errors.ts';
+import { type NumericArray, toPortable } from './pool-arrays.ts';
+import { failure, uncloneableItem } from './pool-errors.ts';
 import type { Items } from './pool-items.ts';
 import { CHUNK, type Chunk, FAILED, type Failure, type Results, type Target, type Task } from './pool-messages.ts';
-import { Posted } from './pool-values.ts';
+import { Posted, Unpacked } from './pool-values.ts';
 
 /** A chunk's length, by the time that the last items took. The shortest takes longer than a message. */
 const [SHORTEST_MS, LONGEST_MS] = [0.25, 5];
@@ -62,30 +63,17 @@ class Range implements Task {
     return this.job.series;
   }
 
-  /** Parts of typed arrays are views if these are shared, and otherwise copies, which are transferred. */
   parcel(): Posted {
     const { job, first, end } = this;
-    const buffers: ArrayBuffer[] = [];
-    const moved = (part: NumericArray): NumericArray => {
-      buffers.push(part.buffer as ArrayBuffer);
-      return part;
-    };
-    let items: unknown[] | NumericArray;
-    if (Array.isArray(job.items)) items = job.items.slice(first, end);
-    else items = isShared(job.items) ? job.items.subarray(first, end) : moved(job.items.slice(first, end));
-    let into: NumericArray | undefined;
-    if (job.into) {
-      const Class = classOf(job.into);
-      if (isShared(job.into)) into = job.into.subarray(first, end);
-      else into = items instanceof Class && !isShared(items) ? items : moved(new Class(end - first));
-    }
+    const { list, output, scratch, needWalk } = job.items;
     const chunk: Chunk = {
       stop: job.stop,
       first,
-      items: Array.isArray(items) ? items : toPortable(items),
-      into: into && toPortable(into),
+      items: Array.isArray(list) ? list.slice(first, end) : toPortable(list.subarray(first, end)),
+      into: output && toPortable(output.subarray(first, end)),
+      newBytes: scratch?.isNew ? Math.ceil((scratch.buffer.byteLength * (end - first)) / list.length) : 0,
     };
-    return new Posted(chunk, buffers, job.needsNotes ? this.target : undefined);
+    return needWalk ? new Unpacked(this.target, chunk) : new Posted(chunk);
   }
 
   receive(header: i32, reply: unknown): void {
@@ -94,15 +82,14 @@ class Range implements Task {
       if (header === FAILED)
         this.fail('ERR_CROSSCORE_TASK_FAILED', unpack((reply as Failure).cause), (reply as Failure).what ?? this.#name);
       // A shorter reply was stopped by a failure in another thread, whose reply or exit will reject the map.
-      else if ((reply as Results).results.length === this.end - this.first)
-        this.job.store(this.first, reply as Results);
+      else if ((reply as Results).count === this.end - this.first) this.job.store(this.first, reply as Results);
     } catch (error) {
       this.reject(error);
     }
   }
 
   failToSend(cause: unknown): void {
-    const { items } = this.job;
+    const items = this.job.items.list;
     const item = Array.isArray(items) ? uncloneableItem(items.slice(this.first, this.end), this.first) : undefined;
     this.fail('ERR_CROSSCORE_TASK_FAILED', cause, item ?? this.#name);
   }
@@ -125,8 +112,7 @@ let seriesCount = 0;
 
 export class Job {
   readonly target: Target;
-  readonly items: unknown[] | NumericArray;
-  readonly needsNotes: boolean;
+  readonly items: Items;
   readonly into: NumericArray | undefined;
   readonly results: Promise<unknown>;
   /** See `Task`. */
@@ -147,15 +133,14 @@ export class Job {
   #resolve!: (results: unknown) => void;
   #reject!: (reason: unknown) => void;
 
-  constructor({ list: items, needNotes }: Items, target: Target, options: Partial<MapIntoOptions<NumericArray>>) {
+  constructor(items: Items, target: Target, options: Partial<MapIntoOptions<NumericArray>>) {
     this.items = items;
-    this.needsNotes = needNotes;
-    this.#total = items.length;
+    this.#total = items.list.length;
     this.target = target;
     this.into = options.into;
     this.series = options.chunk === undefined ? undefined : seriesCount++;
     this.#options = options;
-    this.#found = new Array(this.into ? 0 : items.length);
+    this.#found = new Array(this.into ? 0 : this.#total);
     this.results = new Promise((resolve, reject) => {
       this.#resolve = resolve;
       this.#reject = reject;
@@ -173,7 +158,7 @@ export class Job {
   cut(threads: number): Task {
     const left = this.unsent;
     const [least, most] = [SHORTEST_MS * this.#itemsPerMs, LONGEST_MS * this.#itemsPerMs];
-    const count = this.#options.chunk ?? Math.min(most, Math.max(least, left / (PARTS * threads)));
+    const count = this.#options.chunk ?? Math.min(most, this.items.maxChunk, Math.max(least, left / (PARTS * threads)));
     const first = this.#next;
     this.#next += Math.min(left, Math.max(1, Math.floor(count)));
     return new Range(this, first, this.#next);
@@ -185,14 +170,16 @@ export class Job {
     this.#reject(reason);
   }
 
-  store(first: number, { results, errors, elapsedMs }: Results): void {
-    if (Array.isArray(results)) for (let at = 0; at < results.length; at++) this.#found[first + at] = results[at];
-    else if (this.into && !isShared(this.into)) this.into.set(fromPortable(results), first);
-    for (const [at, error] of errors) this.#found[first + at] = unpack(error);
-    this.#done += results.length;
-    this.#itemsPerMs = results.length / elapsedMs;
+  store(first: number, { count, results, elapsedMs }: Results): void {
+    const { output, scratch } = this.items;
+    if (results) for (let at = 0; at < count; at++) this.#found[first + at] = results[at];
+    // plain: the reply has published these elements
+    else if (output !== this.into) this.into!.set(output!.subarray(first, first + count), first);
+    this.#done += count;
+    this.#itemsPerMs = count / elapsedMs;
     this.#context?.runInAsyncScope(() => this.#options.onProgress?.(this.#done, this.#total));
     if (this.#done < this.#total) return;
+    scratch?.release();
     this.#end();
     this.#resolve(this.into ?? this.#found);
   }

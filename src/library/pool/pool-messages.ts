@@ -5,10 +5,10 @@ import type { i32, Words } from '../../contract.ts';
 import type { ErrorCode } from '../memory/errors.ts';
 import { perThread } from '../threads/host.ts';
 import type { Pinning } from '../threads/pinning.ts';
+import type { Notes, Packed } from '../values/notes.ts';
 import type { PortableArray } from './pool-arrays.ts';
-import { type Packed, pack } from './pool-errors.ts';
+import { pack } from './pool-errors.ts';
 import type { LinkEnd } from './pool-link.ts';
-import type { Notes } from './pool-notes.ts';
 import type { Encoding, Parcel } from './pool-values.ts';
 
 /** What a thread is started with. */
@@ -70,10 +70,8 @@ export const PROGRAM_ENDED = 3;
 /** The headers of replies. This one answers a request that was withdrawn or has no result. */
 export const PASSED = 0;
 export const RETURNED = 1;
-/** The value is `Packed`. */
-export const RETURNED_ERROR = 2;
 /** The value is a `Failure`. */
-export const FAILED = 3;
+export const FAILED = 2;
 
 /** Work for one thread, as the pool sees it. */
 export interface Task {
@@ -103,15 +101,17 @@ export interface Chunk {
   /** The index of the first item. */
   readonly first: number;
   readonly items: unknown[] | PortableArray;
-  /** Takes the results, if the map has `into`. It may cover the same elements as `items`. */
+  /** Takes the results in shared memory, if the map has `into`. It may cover the same elements as `items`. */
   readonly into: PortableArray | undefined;
+  /** The chunk's part of the shared memory that was allocated for this map. */
+  readonly newBytes: number;
 }
 
 export interface Results {
   /** Fewer than the chunk's items if the map was stopped. */
-  readonly results: unknown[] | PortableArray;
-  /** The results that are errors, by their index in `results`. */
-  readonly errors: readonly (readonly [at: number, error: Packed])[];
+  readonly count: number;
+  /** Absent if the map has `into`. */
+  readonly results?: unknown[];
   readonly elapsedMs: number;
 }
 

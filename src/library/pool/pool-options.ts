@@ -6,9 +6,8 @@ import { quoted, typeName } from '../memory/quoted.ts';
 import { requireWhole } from '../memory/whole-number.ts';
 import { requireOptions, strayOption } from '../options.ts';
 import { availableCpus, type Pinning, pinningOf } from '../threads/pinning.ts';
-import { applyNotes } from './pool-notes.ts';
 import { MAX_TIMEOUT_MS } from './pool-timer.ts';
-import { type Posted, postedFor } from './pool-values.ts';
+import { type Posted, Unpacked } from './pool-values.ts';
 
 export interface PoolOptions {
   /** How many threads take calls and items of maps, each one at a time. Default: one for each CPU of `pin`, or else `os.availableParallelism()`. */
@@ -97,14 +96,8 @@ export function settingsOf(options: PoolOptions): Settings {
     idleTimeoutMs,
     pin,
     workerOptions: workerOptionsOf(options),
-    workerData: copyOf(workerData),
+    workerData: new Unpacked({ keepsBuffers: false }, workerData).snapshot(),
   };
-}
-
-function copyOf(workerData: unknown): Posted {
-  const copy = postedFor({ keepsBuffers: false }, workerData).snapshot();
-  applyNotes(copy.value, copy.notes); // so that a corrupted view is an error now, and not in each thread
-  return copy;
 }
 
 export function requireLimit(name: string, value: number, least: number, most: number): void {

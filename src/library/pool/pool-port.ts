@@ -12,7 +12,7 @@ import { MessageChannel, type MessagePort, receiveMessageOnPort, type Transferab
 import { knownMemory } from '../memory/memories.ts';
 import { attachMemory, cloneOmitting, type Memory, type SharedMemory, unwrapMemory } from '../memory/shared-memory.ts';
 import { WeakValues } from '../memory/weak-values.ts';
-import { applyNotes, type Notes } from './pool-notes.ts';
+import { type Notes, unpack } from '../values/notes.ts';
 import { Parked, type Posted } from './pool-values.ts';
 
 /** A loan delays freeing by one collection, which is not worth it for an object that serves only a task or two. */
@@ -91,10 +91,10 @@ export class ValuePort {
 
   /** If the value cannot be cloned, it throws, and `void` arrives. */
   post(posted: Posted): void {
-    const { value, transfer } = posted;
     const memories: SharedMemory[] = [];
     try {
-      const envelope: Envelope = [value, posted.notes, memories, posted instanceof Parked];
+      const { value, transfer, notes } = posted.packed();
+      const envelope: Envelope = [value, notes, memories, posted instanceof Parked];
       cloneOmitting(this.#isLent, memories, () => this.#port.postMessage(envelope, transfer as Transferable[]));
     } catch (error) {
       this.#port.postMessage([] satisfies Envelope);
@@ -174,16 +174,7 @@ export class ValuePort {
     if (envelope.length === 0) return 'void';
     const [value, notes, memories, isParked] = envelope;
     for (const shared of memories) attachMemory(shared, shared.memory ?? this.#borrowed.get(shared.id));
-    return isParked ? new Parked(...(value as Parked['value'])) : completed(value, notes);
-  }
-}
-
-function completed(value: unknown, notes: Notes | undefined): Arrival {
-  try {
-    applyNotes(value, notes);
-    return { value, notes };
-  } catch (error) {
-    return { error };
+    return isParked ? new Parked(...(value as Parked['value'])) : { value: unpack({ value, notes }), notes };
   }
 }
 
@@ -191,7 +182,7 @@ function unpark({ value: [port, memories] }: Parked): Arrival {
   try {
     const [value, notes, omitted] = receiveMessageOnPort(port)!.message as Exclude<Envelope, []>;
     for (const [at, shared] of omitted.entries()) attachMemory(shared, unwrapMemory(memories[at]));
-    return completed(value, notes);
+    return { value: unpack({ value, notes }), notes };
   } catch (error) {
     return { error };
   } finally {

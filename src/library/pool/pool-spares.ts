@@ -8,7 +8,7 @@
 import { nowMs } from '../threads/host.ts';
 import { takeTurn } from '../waiting/turns.ts';
 
-/** A spare, with the search for getters, takes about this multiple of the time of the first copy. */
+/** A spare takes about this multiple of the time of the first copy. */
 const SPARE_COST_RATIO = 2;
 /** A server's clients often alternate in two groups, so that short and long turns do too. */
 const TURNS_PER_SAMPLE = 2;

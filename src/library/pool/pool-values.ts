@@ -1,9 +1,10 @@
 /** The forms in which a value travels between a pool and its threads. Small ones lie in a ring; all others are posted. */
 import { MessageChannel, type MessagePort, type Transferable } from 'node:worker_threads';
 import { attachMemory, cloneOmitting, type SharedMemory, unwrapMemory } from '../memory/shared-memory.ts';
-import { cloneValue } from '../threads/clone.ts';
+import { cloneValue } from '../values/clone.ts';
+import { Copy } from '../values/copy.ts';
+import type { Notes } from '../values/notes.ts';
 import { Encoded } from './pool-encoding.ts';
-import { type Notes, notesOn } from './pool-notes.ts';
 import { isStream } from './pool-streams.ts';
 import { takeTransfer } from './transfer.ts';
 
@@ -13,35 +14,46 @@ export type Parcel = number | Encoded | Posted;
 export class Posted {
   readonly value: unknown;
   readonly transfer: readonly Transferable[];
-  /** Whether encoding it is worth another attempt, with the limit for a call that waits. */
-  mayFitInRing = false;
-  #notes: Notes | Encoding | undefined;
+  readonly notes: Notes | undefined;
 
-  /** @param notes - those on the value, or how to take them. */
-  constructor(value: unknown, transfer: readonly Transferable[] = [], notes?: Notes | Encoding) {
+  /** @param value - the library's own, or that of a `Copy` with these notes. */
+  constructor(value: unknown, transfer: readonly Transferable[] = [], notes?: Notes) {
     this.value = value;
     this.transfer = transfer;
-    this.#notes = notes;
+    this.notes = transfer.some(isStream) ? { ...notes, streams: transfer.filter(isStream) } : notes;
   }
 
-  /** They are taken at the first use, because a value that is encoded after all needs none. It throws as `notesOn` does. */
-  get notes(): Notes | undefined {
-    if (this.#notes && 'keepsBuffers' in this.#notes) {
-      const notes = notesOn(this.value, this.#notes.keepsBuffers);
-      this.#notes = this.transfer.some(isStream) ? { ...notes, streams: this.transfer.filter(isStream) } : notes;
-    }
-    return this.#notes;
+  /** Returns the form that can be cloned. It throws as `Copy.of` does. */
+  packed(): Posted {
+    return this;
   }
 
   /** The value as it is now, whatever its owner does with it later. */
   snapshot(): Posted {
     const memories: SharedMemory[] = [];
-    const { value, transfer, notes } = this;
+    const { value, transfer, notes } = this.packed();
     const clone = () => cloneValue({ value, transfer, notes, memories }, transfer);
     // A clone of a memory would count toward a garbage collection: see pool-port.ts.
     const copy = cloneOmitting(() => true, memories, clone);
     for (const [at, shared] of copy.memories.entries()) attachMemory(shared, unwrapMemory(memories[at]));
     return new Posted(copy.value, copy.transfer, copy.notes);
+  }
+}
+
+/** A user's value. It is walked only when it is posted, because one that is encoded after all needs no walk. */
+export class Unpacked extends Posted {
+  /** Whether encoding it is worth another attempt, with the limit for a call that waits. */
+  mayFitInRing = false;
+  readonly #keepsBuffers: boolean;
+
+  constructor({ keepsBuffers }: Encoding, value: unknown, transfer?: readonly Transferable[]) {
+    super(value, transfer);
+    this.#keepsBuffers = keepsBuffers;
+  }
+
+  override packed(): Posted {
+    const { value, notes } = Copy.of(this.value, { keepsBuffers: this.#keepsBuffers, transfer: this.transfer });
+    return new Posted(value, this.transfer, notes);
   }
 }
 
@@ -90,36 +102,18 @@ export interface Encoding {
   readonly keepsBuffers: boolean;
 }
 
-/** An argument, a result or a chunk of `target`. */
-export function postedFor(target: Encoding, value: unknown, transfer?: readonly Transferable[]): Posted {
-  return new Posted(value, transfer, target);
-}
-
-/** A function's values are mostly alike. After one with dates could not be encoded, this many attempts end at the first date. */
-const SKIPS_AFTER_FAILURE = 32;
-const skipsLeft = /* @__PURE__ */ new WeakMap<Encoding, number>();
-
-/** Fills `encoded` with a value of `target`. `false`: the value must be posted. */
-export function tryEncoding(encoded: Encoded, value: unknown, target: Encoding): boolean {
-  const skips = skipsLeft.get(target) ?? 0;
-  if (encoded.encode(value, skips === 0)) return true;
-  if (skips > 0) skipsLeft.set(target, skips - 1);
-  else if (encoded.hasDates && !encoded.mayFitIfWaiting) skipsLeft.set(target, SKIPS_AFTER_FAILURE);
-  return false;
-}
-
 export function parcelOf(value: unknown, target: Encoding): Parcel {
   if (typeof value === 'number') return value;
   const moved = takeTransfer(value);
-  if (moved) return postedFor(target, ...moved);
+  if (moved) return new Unpacked(target, ...moved);
   const encoded = new Encoded(target.keepsBuffers);
-  if (tryEncoding(encoded, value, target)) return encoded;
-  const posted = postedFor(target, value);
+  if (encoded.encode(value)) return encoded;
+  const posted = new Unpacked(target, value);
   posted.mayFitInRing = encoded.mayFitIfWaiting;
   return posted;
 }
 
 /** The value itself, for the port. */
 export function postedOf(parcel: Encoded | Posted): Posted {
-  return parcel instanceof Posted ? parcel : postedFor(parcel, parcel.decode());
+  return parcel instanceof Posted ? parcel : new Unpacked(parcel, parcel.decode());
 }

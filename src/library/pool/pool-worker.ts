@@ -10,9 +10,10 @@ import { afterExitListeners } from '../threads/exit.ts';
 import { watchForwardedOutput } from '../threads/output.ts';
 import { pinAs } from '../threads/pinning.ts';
 import { markCommunicating } from '../threads/threads.ts';
+import { unpack } from '../values/notes.ts';
 import { isTurnDue, takeTurn } from '../waiting/turns.ts';
 import { ChunkRun } from './pool-chunk.ts';
-import { isError, pack } from './pool-errors.ts';
+import { pack } from './pool-errors.ts';
 import { Link, VOID } from './pool-link.ts';
 import {
   CHUNK,
@@ -30,14 +31,12 @@ import {
   PROGRAM_ENDED,
   RETIRED,
   RETURNED,
-  RETURNED_ERROR,
   type Seat,
   type Target,
   taskModules,
   unreadable,
 } from './pool-messages.ts';
-import { applyNotes } from './pool-notes.ts';
-import { type Parcel, Posted, parcelOf, postedFor } from './pool-values.ts';
+import { type Parcel, Posted, parcelOf } from './pool-values.ts';
 import { Waiter } from './pool-waiter.ts';
 
 type Exported = (argument: unknown, index?: number) => unknown;
@@ -47,7 +46,7 @@ type Replying = Promise<void> | undefined;
 const { stdout, stderr } = process;
 const stopForwardingOutput = watchForwardedOutput();
 const seat = workerThreads.workerData as Seat;
-applyNotes(seat.workerData, seat.notes);
+unpack({ value: seat.workerData, notes: seat.notes });
 // The seat cannot come as a first message instead: a preloaded module that listens to `parentPort` would take it.
 Object.assign(workerThreads, { workerData: seat.workerData });
 syncBuiltinESMExports();
@@ -133,7 +132,6 @@ function call(target: Target, exported: Exported, argument: unknown): Replying {
 }
 
 function replyReturned(target: Target, result: unknown): Replying {
-  if (isError(result)) return reply(RETURNED_ERROR, postedFor(target, pack(result)));
   return reply(RETURNED, parcelOf(result, target));
 }
 

@@ -4,7 +4,9 @@ import type { Transferable } from 'node:worker_threads';
 import { typeError } from '../memory/errors.ts';
 import { quoted, typeName } from '../memory/quoted.ts';
 import { perThread } from '../threads/host.ts';
-import { isSlab, withoutSlabs } from './pool-slabs.ts';
+import { Copy } from '../values/copy.ts';
+import { unpack } from '../values/notes.ts';
+import { isSlab } from './pool-slabs.ts';
 
 /** The function that a pool calls may import another copy of the package. */
 const lists = /* @__PURE__ */ perThread('transfers', () => new WeakMap<object, readonly Transferable[]>());
@@ -40,5 +42,7 @@ export function takeTransfer(value: unknown): [value: unknown, list: readonly Tr
   const slabs = new Set<unknown>(list.filter(isSlab));
   // Two views may name one buffer, and Node.js rejects duplicates.
   const movable = [...new Set(list)].filter((entry) => !slabs.has(entry) && !types.isSharedArrayBuffer(entry));
-  return [slabs.size > 0 ? withoutSlabs(value, slabs) : value, movable];
+  if (slabs.size === 0) return [value, movable];
+  const copy = Copy.of(value, { keepsBuffers: true, transfer: movable, trims: (buffer) => slabs.has(buffer) });
+  return [unpack(copy), movable];
 }

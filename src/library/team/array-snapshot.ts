@@ -2,24 +2,19 @@
  * Detects writes to plain arrays. Freezing them would not do: V8 reads a frozen array up to ten times as slowly, and a helper
  * outside strict mode ignores the failed write.
  */
-import { inspect } from 'node:util';
+import { copyByKeys, hasNamedProperties } from '../values/parts.ts';
 
 /** How V8 stores the elements of an array. */
 export type ElementsKind = 'integers' | 'doubles' | 'values' | 'sparse';
 type DenseKind = Exclude<ElementsKind, 'sparse'>;
 
 export interface Snapshot {
-  /** Undoes all writes. Returns the path of the first part that had changed. */
-  restore(): string | undefined;
+  /** Undoes all writes. Returns the first part that had changed. */
+  restore(): object | undefined;
 }
 
-export interface NamedArray {
-  /** Where the array is in the team's data. */
-  readonly path: string;
+export interface CountedArray {
   readonly own: unknown[];
-}
-
-export interface CountedArray extends NamedArray {
   /** The number of its elements that are no holes. */
   readonly count: number;
 }
@@ -63,10 +58,6 @@ const FIND_CHANGED: Readonly<Record<DenseKind, FindChanged>> = {
 /** A batch ends at this number of elements and arrays, far below V8's limits on arguments and on an array's length. */
 const BATCH_SIZE = 8192;
 
-/** Up to this length, listing an array's values is faster than inspecting it. */
-const MAX_LISTED_LENGTH = 128;
-const WITHOUT_ELEMENTS = { maxArrayLength: 0, depth: 0, showHidden: false, customInspect: false };
-
 /** Finds new named properties of dense arrays, such as `array[-1]`. */
 export class NamedPropertySnapshot implements Snapshot {
   readonly #arrays: readonly CountedArray[];
@@ -75,29 +66,23 @@ export class NamedPropertySnapshot implements Snapshot {
     this.#arrays = arrays;
   }
 
-  restore(): string | undefined {
-    const changed = this.#arrays.filter(hasNamedProperty);
+  restore(): object | undefined {
+    const changed = this.#arrays.filter(({ own, count }) => hasNamedProperties(own, count));
     for (const { own } of changed) refill(own, own.slice());
-    return changed.at(0)?.path;
+    return changed.at(0)?.own;
   }
 }
 
-/** JavaScript lists named properties only together with all elements. `inspect` can skip those, and prints `name: value`. */
-function hasNamedProperty({ own, count }: CountedArray): boolean {
-  if (own.length <= MAX_LISTED_LENGTH) return Object.values(own).length !== count;
-  return inspect(own, WITHOUT_ELEMENTS).includes(':');
-}
-
-export function takeSnapshots(kind: ElementsKind, arrays: readonly NamedArray[]): Snapshot[] {
+export function takeSnapshots(kind: ElementsKind, arrays: readonly unknown[][]): Snapshot[] {
   if (kind === 'sparse') return arrays.map((array) => new SparseSnapshot(array));
-  const batches: NamedArray[][] = [];
+  const batches: unknown[][][] = [];
   let size = Infinity;
   for (const array of arrays) {
-    size += array.own.length + 1;
+    size += array.length + 1;
     if (size <= BATCH_SIZE) batches.at(-1)!.push(array);
     else {
       batches.push([array]);
-      size = array.own.length + 1;
+      size = array.length + 1;
     }
   }
   return batches.map((batch) => new DenseSnapshot(kind, batch));
@@ -105,28 +90,26 @@ export function takeSnapshots(kind: ElementsKind, arrays: readonly NamedArray[])
 
 /** Holds the elements of many arrays end to end, so that a small array costs no call and no cache miss of its own. */
 class DenseSnapshot implements Snapshot {
-  readonly #paths: readonly string[];
   readonly #arrays: readonly unknown[][];
   /** Where each array starts in `#elements`, and where the last one ends. */
   readonly #starts: Int32Array;
   readonly #elements: Elements;
   readonly #findChanged: FindChanged;
 
-  constructor(kind: DenseKind, arrays: readonly NamedArray[]) {
-    this.#paths = arrays.map(({ path }) => path);
-    this.#arrays = arrays.map(({ own }) => own);
+  constructor(kind: DenseKind, arrays: readonly unknown[][]) {
+    this.#arrays = arrays;
     this.#starts = new Int32Array(arrays.length + 1);
     for (let index = 0; index < arrays.length; index++)
-      this.#starts[index + 1] = this.#starts[index] + arrays[index].own.length;
+      this.#starts[index + 1] = this.#starts[index] + arrays[index].length;
     this.#elements = concatenate(kind, this.#arrays, this.#starts);
     this.#findChanged = FIND_CHANGED[kind];
   }
 
-  restore(): string | undefined {
-    let changed: string | undefined;
+  restore(): object | undefined {
+    let changed: object | undefined;
     for (let index = this.#nextChanged(0); index >= 0; index = this.#nextChanged(index + 1)) {
       refill(this.#arrays[index], this.#elements.slice(this.#starts[index], this.#starts[index + 1]));
-      changed ??= this.#paths[index];
+      changed ??= this.#arrays[index];
     }
     return changed;
   }
@@ -138,17 +121,15 @@ class DenseSnapshot implements Snapshot {
 
 /** Compares an array that is mostly empty, or has named properties, by its keys. */
 class SparseSnapshot implements Snapshot {
-  readonly #path: string;
   readonly #array: unknown[];
-  readonly #original: unknown[] = [];
+  readonly #original: unknown[];
 
-  constructor({ path, own }: NamedArray) {
-    this.#path = path;
+  constructor(own: unknown[]) {
     this.#array = own;
-    refill(this.#original, own);
+    this.#original = copyByKeys(own);
   }
 
-  restore(): string | undefined {
+  restore(): object | undefined {
     const original = this.#original;
     const entries = Object.entries(this.#array);
     const isUnchanged =
@@ -157,7 +138,7 @@ class SparseSnapshot implements Snapshot {
       entries.every(([key, value]) => Object.is(value, Reflect.get(original, key)));
     if (isUnchanged) return undefined;
     refill(this.#array, original);
-    return this.#path;
+    return this.#array;
   }
 }
 

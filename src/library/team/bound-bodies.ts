@@ -1,7 +1,6 @@
 /** A module's functions, bound to one thread's copy of the data and to the numbers of the current loop. */
 import { compileFunction } from 'node:vm';
 import type { DataCopy } from './data-copy.ts';
-import { writtenArrays } from './written-arrays.ts';
 
 export type Body = (from: number, to: number, data: unknown, ...args: number[]) => unknown;
 export type BoundBody = (from: number, to: number) => unknown;
@@ -13,7 +12,6 @@ export class BoundBodies {
   readonly #bind: typeof bind;
   /** By body and number of arguments. */
   readonly #bound: BoundBody[][];
-  readonly #mayWriteByBody: boolean[] = [];
 
   /** @param isLasting - whether the data may serve enough loops to repay a compilation. */
   constructor(bodies: readonly Body[], data: DataCopy, args: Float64Array, isLasting: boolean) {
@@ -28,31 +26,6 @@ export class BoundBodies {
     this.#bound[body][argCount] ??= this.#bind(this.bodies[body], this.data.value, this.#args.subarray(0, argCount));
     return this.#bound[body][argCount];
   }
-
-  /** Whether a loop of this body must be checked for writes to the data. Small data is faster to check than a source. */
-  needsCheck(body: number): boolean {
-    return !this.data.isLarge || this.#mayWrite(body);
-  }
-
-  /** After a loop of this body. Throws if it has written to the data. */
-  check(body: number): void {
-    // Only a function that may write at all is worth a thorough check.
-    this.data.requireUnchanged(this.#mayWrite(body));
-  }
-
-  #mayWrite(body: number): boolean {
-    this.#mayWriteByBody[body] ??= mayWriteData(this.bodies[body], Object(this.data.value));
-    return this.#mayWriteByBody[body];
-  }
-}
-
-/** Analysing a source can take longer than a loop, so the result outlasts the data. */
-const writtenByBody = new WeakMap<Body, readonly string[] | undefined>();
-
-function mayWriteData(body: Body, data: object): boolean {
-  if (!writtenByBody.has(body)) writtenByBody.set(body, writtenArrays(Function.prototype.toString.call(body)));
-  const written = writtenByBody.get(body);
-  return written === undefined || written.some((name) => !ArrayBuffer.isView(Reflect.get(data, name)));
 }
 
 /** The reads of `args` are plain: loop.ts writes them only between rounds. */

@@ -42,7 +42,7 @@ export interface Loop {
 export const MAX_ARGS = 16;
 export const MAX_PARTIALS = 4096;
 
-const [BODY, FROM, TO, GRAIN, UNITS, IS_STATIC, KEEPS, ARG_COUNT, FIELDS] = [0, 1, 2, 3, 4, 5, 6, 7, 8];
+const [BODY, FROM, TO, GRAIN, UNITS, IS_STATIC, KEEPS, ARG_COUNT, IS_CHECKED, FIELDS] = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
 
 export interface TeamMemory {
   /** Of fork-join.ts. */
@@ -86,8 +86,8 @@ export function blocksOf({ from, to, grain }: Loop): number {
   return Math.ceil((to - from) / grain);
 }
 
-/** Between two rounds. */
-export function writeLoop(memory: TeamMemory, loop: Loop, maxUnits: i32): void {
+/** Between two rounds. @param isChecked - whether each thread then checks its copy of the data for writes. */
+export function writeLoop(memory: TeamMemory, loop: Loop, maxUnits: i32, isChecked: boolean): void {
   const { fields } = memory;
   const { args } = loop;
   const units = Math.min(maxUnits, blocksOf(loop));
@@ -99,6 +99,7 @@ export function writeLoop(memory: TeamMemory, loop: Loop, maxUnits: i32): void {
   update(fields, IS_STATIC, loop.isStatic ? 1 : 0);
   update(fields, KEEPS, loop.keeps);
   update(fields, ARG_COUNT, args.length);
+  update(fields, IS_CHECKED, isChecked ? 1 : 0);
   for (let i = 0; i < args.length; i++) update(memory.args, i, args[i]);
   if (loop.isStatic) shares.start(memory.shares, units);
   else stealing.start(memory.stealing, units);
@@ -113,21 +114,28 @@ const taken = /* @__PURE__ */ new Int32Array(1);
 
 /** Takes units and runs them, until none is left or the loop is stopped. Throws what the body throws. */
 export function runLoop(memory: TeamMemory, self: i32, bound: BoundBodies, deliver: Deliver): void {
+  const { data } = bound;
+  const isChecked = memory.fields[IS_CHECKED] !== 0; // plain: see above
+  const wasUnchecked = data.isUnchecked;
   try {
-    if (!runUnits(memory, self, bound, deliver)) return;
-    if (!bound.needsCheck(memory.fields[BODY])) return; // plain: see above
-    const { data } = bound;
-    const startMs = data.isLarge ? nowMs() : 0;
-    bound.check(memory.fields[BODY]); // plain: see above
-    if (data.isLarge) memory.checkMs[self] = nowMs() - startMs; // plain: as a partial result
+    runUnits(memory, self, bound, deliver);
   } catch (error) {
-    bound.data.restore(); // the next loop must not see what a failed one has written
+    // The loop fails anyway, so its writes need no error of their own. Those of earlier loops do.
+    if (isChecked && !wasUnchecked) timeCheck(memory, self, () => data.restore());
     throw error;
   }
+  if (!isChecked || !data.isUnchecked) return;
+  if (data.isTiny) data.requireUnchanged();
+  else timeCheck(memory, self, () => data.requireUnchanged());
 }
 
-/** Returns whether this thread has run any. */
-function runUnits(memory: TeamMemory, self: i32, bound: BoundBodies, deliver: Deliver): boolean {
+function timeCheck(memory: TeamMemory, self: i32, check: () => unknown): void {
+  const startMs = nowMs();
+  check();
+  memory.checkMs[self] = nowMs() - startMs; // plain: as a partial result
+}
+
+function runUnits(memory: TeamMemory, self: i32, bound: BoundBodies, deliver: Deliver): void {
   const { control, fields, partials } = memory; // plain: see above
   const body = bound.get(fields[BODY], fields[ARG_COUNT]);
   const from = fields[FROM];
@@ -136,13 +144,12 @@ function runUnits(memory: TeamMemory, self: i32, bound: BoundBodies, deliver: De
   const units = fields[UNITS];
   const keeps = fields[KEEPS];
   const blocks = Math.ceil((to - from) / grain);
-  let hasRun = false;
   while (!isStopped(control)) {
     const count = fields[IS_STATIC]
       ? shares.take(memory.shares, self, taken, 0)
       : stealing.take(memory.stealing, self, taken, 0);
     if (count === 0) break;
-    hasRun = true;
+    bound.data.isUnchecked = true;
     const first = Math.floor((taken[0] * blocks) / units);
     const end = Math.floor(((taken[0] + count) * blocks) / units);
     const step = keeps === NOTHING ? end - first : 1;
@@ -154,7 +161,6 @@ function runUnits(memory: TeamMemory, self: i32, bound: BoundBodies, deliver: De
       else if (keeps === VALUES) deliverResult(bound.bodies[fields[BODY]], deliver, block, result);
     }
   }
-  return hasRun;
 }
 
 function deliverResult({ name }: Body, deliver: Deliver, block: number, result: unknown): void {

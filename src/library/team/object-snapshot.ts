@@ -5,17 +5,11 @@
 import { types } from 'node:util';
 import type { Snapshot } from './array-snapshot.ts';
 
-export interface NamedObject {
-  /** Where the object is in the team's data. */
-  readonly path: string;
-  readonly own: object;
-}
-
 type Fields = Record<string, unknown>;
 
-export function takeObjectSnapshots(objects: readonly NamedObject[]): Snapshot[] {
-  const dates = objects.filter(({ own }) => types.isDate(own));
-  const errors = objects.filter(({ own }) => own instanceof Error);
+export function takeObjectSnapshots(objects: readonly object[]): Snapshot[] {
+  const dates = objects.filter(types.isDate);
+  const errors = objects.filter((object) => object instanceof Error);
   const snapshots: Snapshot[] = errors.map((error) => new MessageSnapshot(error));
   if (objects.length > 0) snapshots.push(new FieldSnapshot(objects));
   if (dates.length > 0) snapshots.push(new TimeSnapshot(dates));
@@ -24,16 +18,14 @@ export function takeObjectSnapshots(objects: readonly NamedObject[]): Snapshot[]
 
 /** Holds the keys and values of many objects end to end, in the order of `for … in`, which V8 reads without allocating. */
 class FieldSnapshot implements Snapshot {
-  readonly #paths: readonly string[];
   readonly #objects: readonly Fields[];
   /** Where each object starts in the next two lists, and where the last one ends. */
   readonly #starts: Int32Array;
   readonly #keys: string[] = [];
   readonly #values: unknown[] = [];
 
-  constructor(objects: readonly NamedObject[]) {
-    this.#paths = objects.map(({ path }) => path);
-    this.#objects = objects.map(({ own }) => own as Fields);
+  constructor(objects: readonly object[]) {
+    this.#objects = objects as Fields[];
     this.#starts = new Int32Array(objects.length + 1);
     for (const [index, object] of this.#objects.entries()) {
       for (const key in object) {
@@ -45,8 +37,8 @@ class FieldSnapshot implements Snapshot {
     }
   }
 
-  restore(): string | undefined {
-    let changed: string | undefined;
+  restore(): object | undefined {
+    let changed: object | undefined;
     for (let index = this.#nextChanged(0); index >= 0; index = this.#nextChanged(index + 1)) {
       const object = this.#objects[index];
       for (const key of Object.keys(object)) Reflect.deleteProperty(object, key);
@@ -54,7 +46,7 @@ class FieldSnapshot implements Snapshot {
         const field = { value: this.#values[at], writable: true, enumerable: true, configurable: true };
         Reflect.defineProperty(object, this.#keys[at], field);
       }
-      changed ??= this.#paths[index];
+      changed ??= object;
     }
     return changed;
   }
@@ -77,21 +69,21 @@ class FieldSnapshot implements Snapshot {
 }
 
 class TimeSnapshot implements Snapshot {
-  readonly #dates: readonly NamedObject[];
+  readonly #dates: readonly Date[];
   readonly #times: Float64Array;
 
-  constructor(dates: readonly NamedObject[]) {
+  constructor(dates: readonly Date[]) {
     this.#dates = dates;
-    this.#times = Float64Array.from(dates, ({ own }) => (own as Date).getTime());
+    this.#times = Float64Array.from(dates, (date) => date.getTime());
   }
 
-  restore(): string | undefined {
-    let changed: string | undefined;
+  restore(): object | undefined {
+    let changed: object | undefined;
     for (let index = 0; index < this.#dates.length; index++) {
-      const date = this.#dates[index].own as Date;
+      const date = this.#dates[index];
       if (Object.is(date.getTime(), this.#times[index])) continue;
       date.setTime(this.#times[index]);
-      changed ??= this.#dates[index].path;
+      changed ??= date;
     }
     return changed;
   }
@@ -99,22 +91,19 @@ class TimeSnapshot implements Snapshot {
 
 /** These fields of an error are not enumerable. */
 class MessageSnapshot implements Snapshot {
-  readonly #path: string;
   readonly #error: Error;
   readonly #fields: readonly (readonly [key: keyof Error, value: unknown])[];
 
-  constructor({ path, own }: NamedObject) {
-    const error = own as Error;
-    this.#path = path;
+  constructor(error: Error) {
     this.#error = error;
     this.#fields = (['message', 'stack', 'cause'] as const)
       .filter((key) => Object.hasOwn(error, key))
       .map((key) => [key, error[key]]);
   }
 
-  restore(): string | undefined {
+  restore(): object | undefined {
     const changed = this.#fields.filter(([key, value]) => !Object.is(this.#error[key], value));
     Object.assign(this.#error, Object.fromEntries(changed));
-    return changed.length > 0 ? this.#path : undefined;
+    return changed.length > 0 ? this.#error : undefined;
   }
 }

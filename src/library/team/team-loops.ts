@@ -3,19 +3,23 @@
 import { types } from 'node:util';
 import { codedError, typeError } from '../memory/errors.ts';
 import { quoted } from '../memory/quoted.ts';
-import { cloneWithNotes } from '../pool/pool-notes.ts';
 import { nowMs, perThread } from '../threads/host.ts';
 import { atProgramEnd } from '../threads/program-end.ts';
+import { cloneValue } from '../values/clone.ts';
+import { Copy } from '../values/copy.ts';
+import { unpack } from '../values/notes.ts';
 import { onAbort } from '../waiting/on-abort.ts';
 import { waitWatcher } from '../waiting/wait-watcher.ts';
 import type { Body } from './bound-bodies.ts';
-import { copyOf, type DataCopy } from './data-copy.ts';
+import { CheckSchedule } from './check-schedule.ts';
+import { copyOf, type DataCopy, isLostWrite } from './data-copy.ts';
 import { ASYNC, Caller, isStopped, STATIC, stop } from './fork-join.ts';
 import {
   blocksOf,
   type Deliver,
   type Loop,
   MAX_PARTIALS,
+  NOTHING,
   notSynchronous,
   runLoop,
   type TeamMemory,
@@ -25,7 +29,6 @@ import {
 import { BLOCKED, CALLER, FREE, StallWatcher, WORKING } from './stalls.ts';
 import { type Scope, ThreadData } from './team-data.ts';
 import type { TeamThreads } from './team-threads.ts';
-import { SlowCheckWarning } from './team-warnings.ts';
 
 export interface Reduction {
   readonly combine: (a: number, b: number) => number;
@@ -60,6 +63,8 @@ const UNIT_COST_MS = 1e-4;
 /** Reading the clock twice would cost a short loop several percent. */
 const TIMED_EVERY = 16;
 
+const EMPTY_LOOP: Loop = { body: 0, from: 0, to: 0, grain: 1, isStatic: true, keeps: NOTHING, args: [] };
+
 /** Of all teams of this thread. */
 export const nesting = /* @__PURE__ */ perThread('loops', () => ({ isInLoop: false }));
 
@@ -85,7 +90,8 @@ export class TeamLoops {
   readonly #loopCounts: Uint32Array;
   readonly #data: ThreadData;
   readonly #stalls: StallWatcher;
-  readonly #slowCheck: SlowCheckWarning;
+  /** That of the installed data. A loop with its own data is always checked. */
+  #checks: CheckSchedule | undefined;
   /** The team's data for new calls. */
   #latestData: DataCopy;
   /** The team's data that all threads have. It is undefined if a `vm` timeout or Ctrl-C has interrupted an update. */
@@ -114,7 +120,6 @@ export class TeamLoops {
     this.#names = [...bodies.keys()];
     this.#data = new ThreadData([...bodies.values()], memory.args);
     this.#stalls = new StallWatcher(memory, CALLER);
-    this.#slowCheck = new SlowCheckWarning(memory.checkMs);
     this.#msPerIndex = new Float64Array(bodies.size).fill(1);
     this.#loopCounts = new Uint32Array(bodies.size);
     for (const [at, body] of [...bodies.values()].entries())
@@ -122,8 +127,11 @@ export class TeamLoops {
     this.#latestData = data;
     this.#useTeamData(data);
     this.#forgetProgramEnd = atProgramEnd(() => {
-      this.#announceEnd();
-      return () => threads.waitForEnd();
+      const found = this.#announceEnd();
+      return () => {
+        threads.waitForEnd();
+        if (found) throw found;
+      };
     });
   }
 
@@ -136,19 +144,20 @@ export class TeamLoops {
 
   setData(data: unknown): void {
     this.#requireOpen();
-    this.#latestData = copyOf(data);
-    if (this.#pending === 0) this.#useTeamData(this.#latestData);
+    const copy = copyOf(data);
+    if (this.#pending === 0) this.#useTeamData(copy);
+    this.#latestData = copy;
   }
 
   run(call: LoopCall): LoopResult {
     this.#requireIdle();
     if (call.data === undefined) {
       this.#useTeamData(this.#latestData);
-      return this.#run(call);
+      return this.#run(call, this.#checks);
     }
     this.#install('loop', copyOf(call.data));
     try {
-      return this.#run(call);
+      return this.#run(call, undefined);
     } finally {
       this.#install('loop', undefined);
     }
@@ -189,10 +198,11 @@ export class TeamLoops {
       signal?.throwIfAborted();
       if (loopData) this.#install('loop', loopData);
       else this.#useTeamData(teamData);
-      this.#fork(loop, ASYNC);
+      const checks = loopData ? undefined : this.#checks;
+      this.#fork(loop, ASYNC, checks);
       await this.#caller.joinAsync();
+      checks?.afterLoop();
       if (isStopped(this.#memory.control)) this.#fail(signal?.aborted ? [signal.reason] : []);
-      this.#slowCheck.afterLoop(this.#data.bound.data);
     } finally {
       unsubscribe();
       if (loopData) this.#install('loop', undefined);
@@ -210,18 +220,27 @@ export class TeamLoops {
       // It is deferred, because a blocking loop whose function has called `close` would wait forever for dead threads.
       void Promise.resolve().then(() => this.#threads.terminate());
     }
-    this.#closing ??= this.#queue.then(() => {
+    this.#closing ??= this.#queue.then(async () => {
       this.#forgetProgramEnd();
-      this.#announceEnd();
-      return this.#threads.waitForEndAsync();
+      const found = this.#announceEnd();
+      await this.#threads.waitForEndAsync();
+      if (found) throw found;
     });
     await this.#closing;
   }
 
-  #announceEnd(): void {
+  /** Returns the error of the last check, which must not keep the threads from ending. */
+  #announceEnd(): unknown {
     this.#closing ??= Promise.resolve();
-    this.#threads.postEnd();
-    this.#caller.announceData();
+    try {
+      this.#checkAll();
+      return undefined;
+    } catch (error) {
+      return error;
+    } finally {
+      this.#threads.postEnd();
+      this.#caller.announceData();
+    }
   }
 
   #requireOpen(): void {
@@ -240,23 +259,42 @@ export class TeamLoops {
     const teamData = scope === 'team' ? copy : this.#installedData;
     this.#installedData = undefined;
     this.#data.update(scope, copy);
-    this.#threads.postData({ scope, copy });
+    this.#threads.postData({ scope, copy: copy?.toPosted() });
     this.#caller.announceData();
     this.#installedData = teamData;
   }
 
   #useTeamData(copy: DataCopy): void {
-    if (copy !== this.#installedData) this.#install('team', copy);
+    if (copy === this.#installedData) return;
+    this.#checkAll();
+    this.#checks = new CheckSchedule(copy, this.#memory.checkMs);
+    this.#install('team', copy);
+  }
+
+  /** Finds the writes that no check has seen yet, before the data is dropped. Every member takes part in this kind of round. */
+  #checkAll(): void {
+    if (!this.#checks?.hasUncheckedLoops || this.#ending) return;
+    this.#checks.hasUncheckedLoops = false;
+    this.#fork(EMPTY_LOOP, ASYNC, undefined);
+    const thrown: unknown[] = [];
+    try {
+      if (this.#data.bound.data.isUnchecked) this.#data.bound.data.requireUnchanged();
+    } catch (error) {
+      thrown.push(error);
+    }
+    this.#caller.join();
+    if (thrown.length > 0 || isStopped(this.#memory.control)) this.#fail(thrown);
   }
 
   #endPending(): void {
     if (--this.#pending > 0) return;
     this.#threads.supervisor.unref();
-    this.#useTeamData(this.#latestData);
+    // Otherwise the next call replaces the data, as it can throw what the last check finds.
+    if (!this.#checks?.hasUncheckedLoops) this.#useTeamData(this.#latestData);
   }
 
-  #run({ loop, reduction }: LoopCall): LoopResult {
-    this.#fork(loop, 0);
+  #run({ loop, reduction }: LoopCall, checks: CheckSchedule | undefined): LoopResult {
+    this.#fork(loop, 0, checks);
     const isTimed = this.#loopCounts[loop.body]++ % TIMED_EVERY === 0;
     const startMs = isTimed ? nowMs() : 0;
     let thrown: unknown[] | undefined;
@@ -273,22 +311,22 @@ export class TeamLoops {
     if (isTimed) this.#msPerIndex[loop.body] = (nowMs() - startMs) / (loop.to - loop.from || 1);
     this.#stalls.setState(BLOCKED);
     this.#caller.join();
+    checks?.afterLoop();
     if (isStopped(this.#memory.control)) this.#fail(thrown);
-    this.#slowCheck.afterLoop(this.#data.bound.data);
     return this.#resultOf(loop, reduction);
   }
 
   /** It clones too, so that a result is the same on whichever thread its block runs. */
   readonly #deliver: Deliver = (block, value) => {
-    this.#values[block] = cloneWithNotes(value);
+    this.#values[block] = unpack(cloneValue(Copy.of(value, {}).packed));
   };
 
-  #fork(loop: Loop, kind: number): void {
+  /** Without `checks`, the loop is checked. */
+  #fork(loop: Loop, kind: number, checks: CheckSchedule | undefined): void {
     if (this.#ending) throw this.#ending;
     if (loop.keeps === VALUES) this.#values = Array.from({ length: blocksOf(loop) });
     this.#stalls.setState(kind === ASYNC ? FREE : WORKING);
-    this.#slowCheck.beforeLoop(this.#data.bound.data);
-    writeLoop(this.#memory, loop, this.#maxUnits(loop));
+    writeLoop(this.#memory, loop, this.#maxUnits(loop), checks?.beforeLoop(loop.body) ?? true);
     this.#caller.fork(loop.isStatic ? kind | STATIC : kind);
   }
 
@@ -308,8 +346,8 @@ export class TeamLoops {
   #fail(own: readonly unknown[] = []): never {
     this.#caller.resume();
     const errors = [...own, ...this.#threads.takeReports(this.#takeValues())];
-    // Threads time out because they wait for one that has failed, so its error goes first.
-    const [first] = [...errors.filter((error) => !isTimeout(error)), ...errors];
+    // Threads time out because they wait for one that has failed, so its error goes first. A write may be older still.
+    const [first] = [...errors.filter(isLostWrite), ...errors.filter((error) => !isTimeout(error)), ...errors];
     this.#ending ??= this.#threads.takeEnding();
     throw this.#ending ?? first;
   }

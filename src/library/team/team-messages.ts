@@ -1,10 +1,9 @@
 /** What a team's caller and its threads send each other. */
 import type { MessagePort, ResourceLimits } from 'node:worker_threads';
 import type { Words } from '../../contract.ts';
-import type { Packed } from '../pool/pool-errors.ts';
-import type { Notes } from '../pool/pool-notes.ts';
 import type { Pinning } from '../threads/pinning.ts';
-import type { DataCopy } from './data-copy.ts';
+import type { Packed } from '../values/notes.ts';
+import type { PostedData } from './data-copy.ts';
 import type { TeamMemory } from './loop.ts';
 import type { Scope } from './team-data.ts';
 
@@ -36,16 +35,14 @@ export interface MemberStart extends Start {
 /** Without `copy`: the loop has ended, and the team's data applies again. */
 export interface DataUpdate {
   readonly scope: Scope;
-  readonly copy: Pick<DataCopy, 'value' | 'newBytes'> | undefined;
+  readonly copy: PostedData | undefined;
 }
 
 /** It takes the place of an update: the member is to exit once its event loop is empty. */
 export const END = 'end';
 
 /** What a function has returned for a block of `collect`, or has thrown. */
-export type Report =
-  | { readonly block: number; readonly value: unknown; readonly notes: Notes | undefined }
-  | { readonly error: Packed };
+export type Report = { readonly block: number; readonly result: Packed } | { readonly error: Packed };
 
 export interface Ending {
   readonly exitCode: number;

@@ -1,11 +1,11 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, type Worker } from 'node:worker_threads';
 import { allocateWords } from '../memory/blocks.ts';
 import type { ErrorCode } from '../memory/errors.ts';
-import { failure, pack, unpack } from '../pool/pool-errors.ts';
-import { applyNotes } from '../pool/pool-notes.ts';
+import { failure, pack } from '../pool/pool-errors.ts';
 import { TEAM_WORKER } from '../threads/embedded-workers.ts';
 import { EXIT_GRACE_MS, kindsIn, PENDING_IO, unfinishedIo, warnKeptAlive } from '../threads/end-deadline.ts';
 import { entryPoint, startWorker } from '../threads/worker-entry.ts';
+import { unpack } from '../values/notes.ts';
 import { markEnded } from './fork-join.ts';
 import type { TeamMemory } from './loop.ts';
 import { type DataUpdate, END, type Ending, type Report, type Started, type SupervisorStart } from './team-messages.ts';
@@ -50,8 +50,7 @@ export class TeamThreads {
     });
   }
 
-  postData({ scope, copy }: DataUpdate): void {
-    const update: DataUpdate = { scope, copy: copy && { value: copy.value, newBytes: copy.newBytes } };
+  postData(update: DataUpdate): void {
     for (const port of this.#members) port.postMessage(update);
   }
 
@@ -92,7 +91,7 @@ export class TeamThreads {
     for (const port of this.#members)
       for (let report = takeReport(port); report !== undefined; report = takeReport(port)) {
         if ('error' in report) errors.push(unpack(report.error));
-        else values[report.block] = report.value;
+        else values[report.block] = unpack(report.result);
       }
     return errors;
   }
@@ -116,11 +115,9 @@ export class TeamThreads {
 /** Never throws, so that no report is left for the next loop. */
 function takeReport(port: MessagePort): Report | undefined {
   try {
-    const report: Report | undefined = receiveMessageOnPort(port)?.message;
-    if (report && 'notes' in report) applyNotes(report.value, report.notes);
-    return report;
+    return receiveMessageOnPort(port)?.message;
   } catch (error) {
-    return { error: pack(error) }; // a result that is nested too deeply for this thread's stack, for example
+    return { error: pack(error) }; // a result that cannot be deserialized
   }
 }
 

@@ -4,13 +4,14 @@
  */
 
 import { parentPort, receiveMessageOnPort, setEnvironmentData, workerData } from 'node:worker_threads';
-import { type Packed, pack } from '../pool/pool-errors.ts';
-import { notesOn } from '../pool/pool-notes.ts';
+import { pack } from '../pool/pool-errors.ts';
 import { exitAfter } from '../threads/end-deadline.ts';
 import { STDOUT, writeOutputDirectly } from '../threads/output.ts';
 import { pinAs } from '../threads/pinning.ts';
 import { markCommunicating } from '../threads/threads.ts';
 import { startWorker } from '../threads/worker-entry.ts';
+import { Copy } from '../values/copy.ts';
+import type { Packed } from '../values/notes.ts';
 import { publish } from '../waiting/publish.ts';
 import { waitWatcher } from '../waiting/wait-watcher.ts';
 import { DataCopy } from './data-copy.ts';
@@ -78,7 +79,7 @@ async function load({ module, memory, pin, closeTimeoutMs, keptAliveBy, port, se
   const named = await importBodies(module);
   const data = new ThreadData([...named.values()], memory.args);
   const deliver: Deliver = (block, value) =>
-    port.postMessage({ block, value, notes: notesOn(value, false) } satisfies Report);
+    port.postMessage({ block, result: Copy.of(value, {}).packed } satisfies Report);
   const stalls = new StallWatcher(memory, self);
   let isEnding = false;
   const member = new Member(memory.control, self, {
@@ -87,7 +88,7 @@ async function load({ module, memory, pin, closeTimeoutMs, keptAliveBy, port, se
       for (let received = receiveMessageOnPort(port); received; received = receiveMessageOnPort(port)) {
         const { scope, copy }: DataUpdate = received.message;
         if (received.message === END) isEnding = true;
-        else data.update(scope, copy && new DataCopy(copy.value, { newBytes: copy.newBytes }));
+        else data.update(scope, copy && new DataCopy(copy));
       }
     },
     work() {

@@ -22,8 +22,7 @@ export interface TeamOptions<Data = unknown> {
    * The third argument of each function. Every thread gets a read-only copy, as by `structuredClone`, so its typed arrays
    * must be on a `SharedArrayBuffer`.
    *
-   * A loop that writes to the copy fails. The check for that reads all objects and plain arrays, however short the loop, so
-   * put large tables in typed arrays.
+   * A write to the copy is an error, which a later loop, `setData` or `close` may be the one to throw.
    */
   readonly data?: Data;
   /** How many threads work on a loop, the caller included. Default: one for each CPU of `pin`, or else `os.availableParallelism()`. */
@@ -138,7 +137,7 @@ export class Team<M = AnyLoops> implements AsyncDisposable {
     this.threads = threads;
     this.#loops = loops;
     this.#close = closeTeam.bind(undefined, loops, unpin);
-    dropped.register(this, this.#close);
+    dropped.register(this, this.#close, this);
   }
 
   /**
@@ -245,6 +244,7 @@ export class Team<M = AnyLoops> implements AsyncDisposable {
    * terminated after `closeTimeoutMs`. Garbage collection closes a team too. The options are those of a pool's `close`.
    */
   close(options?: CloseOptions): Promise<void> {
+    dropped.unregister(this); // Its error would otherwise be reported again.
     return this.#close(options);
   }
 

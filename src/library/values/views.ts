@@ -5,40 +5,24 @@
 import { types } from 'node:util';
 import { rangeError } from '../memory/errors.ts';
 import { typeName } from '../memory/quoted.ts';
-import { cloneValue } from '../threads/clone.ts';
-import { getBuffer } from './pool-encoding.ts';
-import { visitParts } from './pool-parts.ts';
+import { bufferOf } from './buffers.ts';
+import { cloneValue, loadV8 } from './clone.ts';
 
 /** Every view of a smaller buffer is cloned correctly. */
 const MIN_LARGE_BYTES = 2 ** 32;
 
-/** Checks all views in a value, except those that its getters return. */
-export function requireCloneableViews(value: unknown): void {
-  visitParts(value, { onSpecial: (part) => requireCloneableView(part) });
+export function isCloneableView(view: ArrayBufferView): boolean {
+  return !hasLargeBuffer(view) || survivesCloning(view);
 }
 
-/**
- * Checks a value if it is a view, and does not look into any other.
- *
- * @param path - names the view in the error, if it is a part of a team's data.
- */
-export function requireCloneableView(view: unknown, path?: string): void {
-  if (ArrayBuffer.isView(view) && hasLargeBuffer(view) && !survivesCloning(view)) throw uncloneableView(view, path);
-}
-
-export function uncloneableView(view: ArrayBufferView, path?: string): Error {
-  const name = path === undefined ? `A ${typeName(view)}` : `${path} (${typeName(view)})`;
+export function uncloneableView(view: ArrayBufferView): Error {
   return rangeError(
-    `${name} cannot be sent to another thread, because V8 cannot clone this view of a buffer of 4 GiB or more. Pass the buffer, the offset and the length, and create the view in that thread.`,
+    `A ${typeName(view)} cannot be sent to another thread, because V8 cannot clone this view of a buffer of 4 GiB or more. Pass the buffer, the offset and the length, and create the view in that thread.`,
   );
 }
 
 export function hasLargeBuffer(view: ArrayBufferView): boolean {
   return bufferOf(view).byteLength >= MIN_LARGE_BYTES;
-}
-
-export function bufferOf(view: ArrayBufferView): ArrayBufferLike {
-  return types.isTypedArray(view) ? getBuffer.call(view) : Reflect.get(DataView.prototype, 'buffer', view);
 }
 
 /** Only a trial can tell: a view that tracks the length of a growable buffer survives, and looks like any other. */
@@ -57,8 +41,7 @@ function survivesCloning(view: ArrayBufferView): boolean {
 function cloneWithoutBytes(view: ArrayBufferView): ArrayBufferView {
   const buffer = bufferOf(view);
   if (types.isSharedArrayBuffer(buffer)) return cloneValue(view);
-  // A static import would slow down the start of every thread.
-  const { Serializer, Deserializer } = process.getBuiltinModule('node:v8');
+  const { Serializer, Deserializer } = loadV8();
   const serializer = new Serializer();
   serializer.writeHeader();
   serializer.transferArrayBuffer(0, buffer);

@@ -1,6 +1,6 @@
 /** Reads and creates dates as structured clone does, even if a program has mocked `Date` or its methods. */
 import { runInNewContext } from 'node:vm';
-import { cloneValue } from '../threads/clone.ts';
+import { cloneValue } from './clone.ts';
 
 /** They are looked up for the first date, because a new context takes about a millisecond. */
 let builtIns: ReturnType<typeof findBuiltIns> | undefined;

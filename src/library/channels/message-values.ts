@@ -1,0 +1,61 @@
+/** A message that is neither a string nor a typed array travels as JSON if it is plain data, and in V8's format if not. */
+import type { Binary } from '../values/buffers.ts';
+import { loadV8 } from '../values/clone.ts';
+import { Copy, type Rules } from '../values/copy.ts';
+import { type Key, unpack } from '../values/notes.ts';
+
+/** JSON scans every character, whereas V8's format copies a string at once. */
+const MAX_JSON_STRING = 4096;
+
+export class Unsendable extends TypeError {
+  readonly code = 'ERR_CROSSCORE_INVALID_ARGUMENT';
+
+  constructor(found: string, key?: Key, options?: ErrorOptions) {
+    const where = typeof key === 'string' ? ` in '${key}'` : '';
+    super(`Expected a value that a channel can copy, found ${found}${where}: convert it, or use postMessage.`, options);
+  }
+}
+
+const RULES: Rules = {
+  // A small Buffer shares its ArrayBuffer with unrelated ones.
+  trims: (_, parts: readonly Binary[]) => parts.length === 1 || parts.some(Buffer.isBuffer),
+  refuse(found, key) {
+    throw new Unsendable(found, key);
+  },
+};
+
+/**
+ * Returns JSON text, or else a copy for `serialize`.
+ *
+ * @throws TypeError if the message cannot be copied, and whatever its getters throw.
+ */
+export function copyMessage(message: unknown): string | Copy {
+  if (message === undefined) throw new Unsendable('undefined, which a receiver could not tell from a timeout');
+  const copy = Copy.of(message, RULES);
+  return copy.isJson && copy.longestString <= MAX_JSON_STRING ? JSON.stringify(copy.value) : copy;
+}
+
+export function serialize(copies: readonly Copy[]): Uint8Array {
+  // Unlike `v8.serialize`, this class keeps views on their common buffer.
+  const serializer = new (loadV8().Serializer)();
+  serializer.writeHeader();
+  try {
+    for (const { value, notes } of copies) {
+      serializer.writeValue(value);
+      serializer.writeValue(notes);
+    }
+  } catch (cause) {
+    throw new Unsendable('a message that is too long or has a detached buffer', undefined, { cause });
+  }
+  return serializer.releaseBuffer();
+}
+
+/** Returns the first `count` messages. */
+export function deserialize(bytes: Uint8Array, count: number): unknown[] {
+  const deserializer = new (loadV8().Deserializer)(bytes);
+  deserializer.readHeader();
+  const messages: unknown[] = [];
+  while (messages.length < count)
+    messages.push(unpack({ value: deserializer.readValue(), notes: deserializer.readValue() }));
+  return messages;
+}

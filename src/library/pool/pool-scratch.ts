@@ -1,0 +1,30 @@
+/**
+ * The shared memory through which a map's ordinary typed arrays travel. The threads work on it in place, which is faster than
+ * moving a slice for each chunk. Fresh pages are slow too, so the next map reuses it unless it has been garbage-collected.
+ */
+import { countSharedMemory } from '../memory/pressure.ts';
+
+/** A small map must not keep a large buffer alive. */
+const MAX_WASTE_RATIO = 4;
+
+let spare: WeakRef<SharedArrayBuffer> | undefined;
+
+export class Scratch {
+  readonly buffer: SharedArrayBuffer;
+  /** Whether it adds to the memory that the threads hold until their next garbage collection. */
+  readonly isNew: boolean;
+
+  constructor(byteLength: number) {
+    const old = spare?.deref();
+    const fits = old && old.byteLength >= byteLength && old.byteLength <= MAX_WASTE_RATIO * byteLength;
+    this.buffer = fits ? old : new SharedArrayBuffer(byteLength);
+    this.isNew = !fits;
+    if (fits) spare = undefined;
+    else countSharedMemory(this.buffer, byteLength);
+  }
+
+  /** Call it only if all items have finished. After a failure or an abort, a thread may still use the buffer. */
+  release(): void {
+    spare = new WeakRef(this.buffer);
+  }
+}

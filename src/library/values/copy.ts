@@ -1,0 +1,360 @@
+/**
+ * The walk over a user's value that channels, pools and teams share. A value arrives as a structured clone, and an error keeps
+ * its fields.
+ *
+ * The walk runs each getter once, and builds a copy that is safe to serialize. Strings are not copied, and an object that occurs
+ * twice is copied once, so the copy takes no more memory than the value. What serializing would lose goes into notes.
+ */
+import { types } from 'node:util';
+import { typeName } from '../memory/quoted.ts';
+import { type Binary, type BufferRules, bufferOf, isBinary, replaceBuffers } from './buffers.ts';
+import { cloneValue } from './clone.ts';
+import { Copies } from './copies.ts';
+import { createDate, readTime } from './dates.ts';
+import { isError, takeErrorApart } from './errors.ts';
+import { type Collection, type Fields, fillCollection, type Key, type Notes, type Packed } from './notes.ts';
+import { copyByKeys, isHandle, isJsonPrimitive, isOrdinaryInstance, isPlainObject, isSimpleArray } from './parts.ts';
+import { isCloneableView, uncloneableView } from './views.ts';
+
+/** The walk recurses up to this depth. V8's serializers recurse without a limit, so a deeper value is flattened for them. */
+const MAX_DEPTH = 200;
+/** An item of a list with no more fields, all of them primitive, is copied again faster than it is remembered. */
+const MAX_FLAT_FIELDS = 16;
+
+export interface Rules extends BufferRules {
+  /** Whether Buffers arrive as Buffers. Otherwise they arrive as Uint8Arrays. */
+  readonly keepsBuffers?: boolean;
+  /** Whether the elements of the value are independent, so that a small one may be copied each time that it occurs. */
+  readonly isList?: boolean;
+  /** Whether the value was thrown. It is then treated as a field of an error. */
+  readonly isThrown?: boolean;
+  /** A transport that carries only bytes throws its own error for what it cannot carry, such as shared memory. */
+  readonly refuse?: (found: string, key: Key) => never;
+  /** Returns what takes the place of a new array that has only numbers. */
+  readonly adoptNumbers?: (numbers: number[]) => number[];
+}
+
+/** A field of a part of the copy. */
+type Slot = readonly [holder: Fields, key: Key];
+
+export class Copy implements Packed {
+  value: unknown;
+  notes: Notes | undefined;
+  /** Whether JSON would give the same value. It is valid only with the rule `refuse`. */
+  isJson = true;
+  /** The length of all strings, counted each time that they occur, and that of the longest. */
+  characters = 0;
+  longestString = 0;
+  /** The number of fields and elements. */
+  size = 0;
+  /** The buffers that were allocated for the copy. */
+  ownBuffers: readonly ArrayBuffer[] | undefined;
+  readonly objects: Copies;
+  readonly #rules: Rules;
+  /** Whether this walk only tries whether a field of an error can be copied. */
+  readonly #isTrial: boolean;
+  #isDeep = false;
+  // Most values need none of these lists.
+  #deferred: (() => void)[] | undefined;
+  #binarySlots: Slot[] | undefined;
+  #optionalSlots: [...Slot, depth: number][] | undefined;
+  #collections: [Collection, unknown[]][] | undefined;
+
+  /**
+   * @param notes - those of earlier values of the same message, to which it adds.
+   * @throws what `structuredClone` or a getter would throw, and a RangeError for a view that cloning would corrupt.
+   */
+  static of(value: unknown, rules: Rules, notes?: Notes): Copy {
+    const copy = new Copy(rules, notes);
+    const root = [value];
+    if (rules.isThrown) copy.#optionalSlots = [[root as never, 0, 0]];
+    else root[0] = copy.#copy(value, root as never, 0, 0);
+    copy.#finish();
+    if (!(0 in root)) throw new TypeError('The thrown value cannot be cloned.');
+    copy.value = root[0];
+    return copy;
+  }
+
+  private constructor(rules: Rules, notes: Notes | undefined, known?: Copies) {
+    this.#rules = rules;
+    this.notes = notes;
+    this.objects = new Copies(known);
+    this.#isTrial = known !== undefined;
+  }
+
+  /** What is posted for it. */
+  get packed(): Packed {
+    return { value: this.value, notes: this.notes };
+  }
+
+  /** The views and buffers in the copy. */
+  get binaries(): Binary[] {
+    return this.#binarySlots?.map(([holder, key]) => holder[key] as Binary).filter(isBinary) ?? [];
+  }
+
+  #finish(): void {
+    this.#runDeferred();
+    // These come last, so that an object that is also outside an error loses nothing. The list grows meanwhile.
+    if (this.#optionalSlots)
+      for (const [holder, key, depth] of this.#optionalSlots) this.#copyOrOmit(holder, key, depth);
+    if (this.#binarySlots) this.#placeBinaries(this.#binarySlots);
+    if (this.#isDeep) this.#flatten();
+    else if (this.#collections)
+      for (const [collection, entries] of this.#collections) fillCollection(collection, entries);
+  }
+
+  #copy(part: unknown, holder: Fields, key: Key, depth: number): unknown {
+    if (typeof part !== 'object' || part === null) return this.#notePrimitive(part, key);
+    const known = this.objects.find(part);
+    if (known) {
+      this.isJson = false;
+      return known;
+    }
+    // A channel reads through a proxy, as JSON does.
+    if (!this.#rules.refuse && types.isProxy(part)) return cloneValue(part);
+    if (Array.isArray(part)) return this.#copyArray(part, depth + 1);
+    return isPlainObject(part)
+      ? this.#copyFields(part, key, depth + 1)
+      : this.#copyInstance(part, holder, key, depth + 1);
+  }
+
+  #notePrimitive(part: unknown, key: Key): unknown {
+    if (typeof part === 'string') {
+      this.characters += part.length;
+      if (part.length > this.longestString) this.longestString = part.length;
+    } else if (!isJsonPrimitive(part)) {
+      this.isJson = false;
+      if (typeof part === 'function' || typeof part === 'symbol') {
+        this.#rules.refuse?.(typeof part === 'function' ? 'Function' : 'Symbol', key);
+        cloneValue(part); // It throws the platform's error.
+      }
+    }
+    return part;
+  }
+
+  #copyFields(object: object, key: Key, depth: number): object {
+    const copy: Fields = { ...object };
+    let count = 0;
+    for (const name in copy) {
+      const field = copy[name];
+      if (typeof field === 'object' && field !== null) {
+        if (isHandle(copy)) return this.#borrowHandle(object, key);
+        this.objects.add(object, copy);
+        this.#fillFields(copy, count, depth);
+        return copy;
+      }
+      // biome-ignore lint/suspicious/noPrototypeBuiltins: V8 optimizes only this form away inside `for … in`
+      if (Object.prototype.hasOwnProperty.call(copy, name)) this.#notePrimitive(field, name);
+      count++;
+    }
+    this.size += count;
+    const isSmallItem = depth === 2 && count <= MAX_FLAT_FIELDS && this.#rules.isList;
+    if (!isSmallItem) this.objects.add(object, copy);
+    return copy;
+  }
+
+  /** Replaces the fields of a shallow copy by their copies, except the first `skipped`. */
+  #fillFields(copy: Fields, skipped: number, depth: number): void {
+    if (depth > MAX_DEPTH) {
+      this.#defer(this.#fillFields.bind(this, copy, skipped, 0));
+      return;
+    }
+    let count = 0;
+    for (const key in copy) {
+      // biome-ignore lint/suspicious/noPrototypeBuiltins: as above
+      if (count++ < skipped || !Object.prototype.hasOwnProperty.call(copy, key)) continue;
+      const field = copy[key];
+      if (typeof field === 'object' && field !== null) copy[key] = this.#copy(field, copy, key, depth);
+      else this.#notePrimitive(field, key);
+    }
+    this.size += count;
+  }
+
+  #copyArray(array: unknown[], depth: number): unknown[] {
+    if (!isSimpleArray(array)) {
+      const copy = this.objects.add(array, copyByKeys(array));
+      this.isJson = false;
+      this.#fillFields(copy as never, 0, depth);
+      return copy;
+    }
+    const copy = array.slice();
+    // The loop over the elements would make V8 box the numbers, which matters unless the copy becomes bytes at once.
+    if (this.#rules.refuse || copy.findIndex(isNoNumber) >= 0) {
+      this.#fillElements(this.objects.add(array, copy), depth);
+      return copy;
+    }
+    this.size += copy.length;
+    return this.objects.add(array, this.#rules.adoptNumbers?.(copy as number[]) ?? copy);
+  }
+
+  #fillElements(copy: unknown[], depth: number): void {
+    if (depth > MAX_DEPTH) {
+      this.#defer(this.#fillElements.bind(this, copy, 0));
+      return;
+    }
+    this.size += copy.length;
+    for (let at = 0; at < copy.length; at++) {
+      const element = copy[at];
+      if (typeof element === 'object' && element !== null) copy[at] = this.#copy(element, copy as never, at, depth);
+      else this.#notePrimitive(element, at);
+    }
+  }
+
+  #copyInstance(object: object, holder: Fields, key: Key, depth: number): object {
+    if (isOrdinaryInstance(object) && !this.#rules.transfer?.includes(object))
+      return this.#copyFields(object, key, depth);
+    this.isJson = false;
+    if (isBinary(object)) return this.#noteBinary(object, holder, key);
+    if (types.isDate(object)) return this.objects.add(object, createDate(readTime(object)));
+    if (types.isMap(object)) return this.#copyCollection(object, new Map(), depth);
+    if (types.isSet(object)) return this.#copyCollection(object, new Set(), depth);
+    if (isError(object)) return this.#copyError(object);
+    if (isHandle(object)) return this.#borrowHandle(object, key);
+    if (this.#rules.transfer?.includes(object)) return object;
+    if (types.isRegExp(object)) return this.objects.add(object, new RegExp(object));
+    if (types.isBoxedPrimitive(object) && !types.isSymbolObject(object)) return object; // Its value cannot change.
+    return this.#copyOpaque(object, key);
+  }
+
+  /** Only Node.js knows how to clone its own objects, such as a Blob, and which ones it cannot clone. */
+  #copyOpaque(object: object, key: Key): object {
+    const { isKept, refuse } = this.#rules;
+    if (refuse) return this.objects.add(object, cloneAsPlain(object) ?? refuse(describeOpaque(object), key));
+    return isKept || this.#isTrial ? this.objects.add(object, cloneValue(object)) : object;
+  }
+
+  /** The getters of a shared object must run when it is posted (shared-memory.ts). */
+  #borrowHandle(handle: object, key: Key): object {
+    this.#rules.refuse?.((handle as { kind: string }).kind, key);
+    return handle;
+  }
+
+  /** The collection is filled at the end, when the views among its entries have their final form. */
+  #copyCollection(collection: Collection, copy: Collection, depth: number): Collection {
+    const entries: unknown[] = [];
+    if (copy instanceof Map) Map.prototype.forEach.call(collection, (entry, key) => entries.push(key, entry));
+    else Set.prototype.forEach.call(collection, (entry) => entries.push(entry));
+    this.#collections ??= [];
+    this.#collections.push([this.objects.add(collection, copy), entries]);
+    this.#fillElements(entries, depth);
+    return copy;
+  }
+
+  #copyError(error: Error): Error {
+    const note = takeErrorApart(error);
+    this.notes ??= {};
+    this.notes.errors ??= [];
+    this.notes.errors.push(note);
+    this.#optionalSlots ??= [];
+    for (const key of Object.keys(note.fields)) this.#optionalSlots.push([note.fields, key, 0]);
+    return this.objects.add(error, note.blank);
+  }
+
+  /** Copies a field of an error, or deletes it. */
+  #copyOrOmit(holder: Fields, key: Key, depth: number): void {
+    const field = holder[key];
+    try {
+      if (typeof field === 'object' && field !== null && !this.objects.find(field)) {
+        if (
+          !this.#rules.refuse &&
+          !types.isProxy(field) &&
+          (Array.isArray(field) || isPlainObject(field)) &&
+          !isHandle(field)
+        ) {
+          holder[key] = this.#copyOptionalFields(field, depth + 1);
+          return;
+        }
+        // Whatever else has a part that cannot be copied, such as a socket, is left out as a whole.
+        const trial = new Copy(this.#rules, undefined, this.objects);
+        trial.#copy(field, holder, key, 0);
+        trial.#runDeferred();
+      }
+      holder[key] = this.#copy(field, holder, key, depth);
+      this.#runDeferred();
+    } catch {
+      delete holder[key];
+    }
+  }
+
+  #copyOptionalFields(object: object, depth: number): Fields {
+    const copy = Array.isArray(object) ? copyByKeys(object) : { ...object };
+    this.#isDeep ||= depth > MAX_DEPTH;
+    for (const key of Object.keys(copy)) this.#optionalSlots!.push([copy as Fields, key, depth]);
+    return this.objects.add(object, copy as Fields);
+  }
+
+  /** It stays in place until all views of its buffer are known. */
+  #noteBinary(part: Binary, holder: Fields, key: Key): Binary {
+    const buffer = bufferOf(part);
+    if (types.isSharedArrayBuffer(buffer)) this.#rules.refuse?.('shared memory', key);
+    else if (buffer.byteLength === 0 && this.#isTrial) cloneValue(part); // It throws if the buffer is detached.
+    this.#binarySlots ??= [];
+    this.#binarySlots.push([holder, key]);
+    return part;
+  }
+
+  #placeBinaries(slots: readonly Slot[]): void {
+    const { replacements, ownBuffers } = replaceBuffers(this.binaries, this.#rules);
+    this.ownBuffers = ownBuffers;
+    for (const [holder, key] of slots) {
+      const original = holder[key] as Binary;
+      const part = replacements.get(original) ?? original;
+      holder[key] = part;
+      if (ArrayBuffer.isView(part) && !isCloneableView(part)) {
+        if (!this.#rules.isThrown) throw uncloneableView(part);
+        delete holder[key];
+      } else if (this.#rules.keepsBuffers && Buffer.isBuffer(original)) {
+        this.notes ??= {};
+        this.notes.buffers ??= [];
+        this.notes.buffers.push(part as Uint8Array);
+      }
+    }
+  }
+
+  #defer(fill: () => void): void {
+    this.#isDeep = true;
+    this.#deferred ??= [];
+    this.#deferred.push(fill);
+  }
+
+  #runDeferred(): void {
+    for (let fill = this.#deferred?.pop(); fill; fill = this.#deferred?.pop()) fill();
+  }
+
+  /** Moves all references between the objects of the copy to the notes. */
+  #flatten(): void {
+    this.isJson = false;
+    this.notes ??= {};
+    this.notes.links ??= [];
+    this.notes.collections = (this.notes.collections ?? []).concat(this.#collections ?? []);
+    for (const [original, copy] of this.objects.entries()) {
+      if (copy === original) continue;
+      for (const [key, field] of Object.entries(copy)) {
+        if (typeof field !== 'object' || field === null) continue;
+        this.notes.links.push([copy as Fields, key, field]);
+        (copy as Fields)[key] = null;
+      }
+    }
+  }
+}
+
+function isNoNumber(value: unknown): boolean {
+  return typeof value !== 'number';
+}
+
+/** Returns undefined if the clone would be an object of Node.js, or would lack contents that are not in fields. */
+function cloneAsPlain(object: object): object | undefined {
+  const hasFields = Object.keys(object).length > 0;
+  if (!hasFields && (typeName(object) !== 'Object' || 'toJSON' in object)) return undefined;
+  try {
+    const clone = cloneValue(object);
+    return isPlainObject(clone) ? clone : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function describeOpaque(object: object): string {
+  const type = typeName(object);
+  return type === 'Object' ? `an instance of ${object.constructor?.name} without public fields` : type;
+}

@@ -1,0 +1,72 @@
+/** Tells the kinds of a value's parts apart. */
+import { inspect } from 'node:util';
+import { LAYOUT_VERSION } from '../control.ts';
+import { typeName } from '../memory/quoted.ts';
+
+/** Up to this length, listing an array's keys is faster than inspecting it. */
+const MAX_LISTED_LENGTH = 128;
+const WITHOUT_ELEMENTS = { maxArrayLength: 0, depth: 0, showHidden: false, customInspect: false, getters: false };
+
+export function isJsonPrimitive(value: unknown): boolean {
+  if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0);
+  return typeof value === 'string' || typeof value === 'boolean' || value === null;
+}
+
+/** Reading `constructor` is several times as fast as asking for the prototype, which the objects of other realms need. */
+export function isPlainObject(object: object): boolean {
+  if (object.constructor === Object) return true;
+  const prototype = Object.getPrototypeOf(object);
+  return (prototype === null || Object.getPrototypeOf(prototype) === null) && typeName(object) === 'Object';
+}
+
+/** Whether it is an instance of one of the program's classes, whose clone has its fields and nothing else. */
+export function isOrdinaryInstance(object: object): boolean {
+  if (ArrayBuffer.isView(object) || object instanceof Error || object instanceof Map || object instanceof Set)
+    return false;
+  // The platform's objects have the name of a global class, no fields, or `constructor` as a field.
+  const type = typeName(object);
+  if ((type !== 'Object' && type in globalThis) || Object.hasOwn(object, 'constructor')) return false;
+  return Object.keys(object).length > 0 && !isHandle(object);
+}
+
+/** Whether it is a shared object, opened or not. Importing its class would slow down the start of every thread. */
+export function isHandle(object: object): boolean {
+  return Object.hasOwn(object, 'seats') && Object.getOwnPropertyDescriptor(object, 'layout')?.value === LAYOUT_VERSION;
+}
+
+/** Whether it has neither holes nor named properties. Indices come first among the keys. */
+export function isDense(array: readonly unknown[]): boolean {
+  const { length } = array;
+  const keys = Object.keys(array);
+  return keys.length === length && (length === 0 || keys[length - 1] === `${length - 1}`);
+}
+
+/** Whether `slice` copies all of it, and is the fastest way to do so. */
+export function isSimpleArray(array: readonly unknown[]): boolean {
+  const { length } = array;
+  if (array.constructor !== Array) return false;
+  if (length <= MAX_LISTED_LENGTH) return isDense(array);
+  const mayBeSparse = !(length >>> 1 in array && length >>> 2 in array);
+  return !mayBeSparse && !hasNamedProperties(array, length);
+}
+
+/** A shallow copy of any array, with its holes and named properties. */
+export function copyByKeys(array: readonly unknown[]): unknown[] {
+  const copy = new Array(array.length);
+  for (const [key, value] of Object.entries(array)) {
+    if (key === '__proto__')
+      Object.defineProperty(copy, key, { value, writable: true, enumerable: true, configurable: true });
+    else copy[key as never] = value;
+  }
+  return copy;
+}
+
+/**
+ * JavaScript lists named properties only together with all elements. `inspect` can skip those, and prints `name: value`.
+ *
+ * @param count - the number of its elements that are no holes.
+ */
+export function hasNamedProperties(array: readonly unknown[], count: number): boolean {
+  if (array.length <= MAX_LISTED_LENGTH) return Object.values(array).length !== count;
+  return inspect(array, WITHOUT_ELEMENTS).includes(':');
+}

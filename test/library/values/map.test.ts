@@ -1,0 +1,127 @@
+/** A map's copies take no more memory than their data, and its typed arrays travel through reused memory. */
+import { getHeapStatistics } from 'node:v8';
+import { afterAll, expect, test, vi } from 'vitest';
+import { pool } from '../../../src/library/index.ts';
+import { copyOfItems } from '../../../src/library/pool/pool-items.ts';
+import { Scratch } from '../../../src/library/pool/pool-scratch.ts';
+
+const workers = pool({ threads: 2 });
+afterAll(() => workers.close());
+
+const moduleOf = (source: string) => `data:text/javascript,${encodeURIComponent(`export default ${source}`)}`;
+const listOf = <T>(length: number, create: (id: number) => T): T[] => Array.from({ length }, (_, id) => create(id));
+const copiesOf = (items: unknown[]) =>
+  copyOfItems(items, undefined, { keepsBuffers: false }).list as { options: object; part: Uint8Array }[];
+
+class Query {
+  readonly text: string;
+  readonly at = new Date(0);
+  constructor(text: string) {
+    this.text = text;
+  }
+}
+
+class Money extends Query {
+  get [Symbol.toStringTag]() {
+    return 'Money';
+  }
+}
+
+test.for<[string, (text: string) => unknown]>([
+  ['plain objects', (text) => ({ text, at: new Date(0) })],
+  ['instances', (text) => new Query(text)],
+  ['instances with a tag', (text) => new Money(text)],
+  ['Maps', (text) => new Map([[1, text]])],
+  ['Sets', (text) => new Set([text])],
+  ['errors', (text) => Object.assign(new Error('failed'), { text })],
+  ['long lists', (text) => listOf(250, Number).reduce<unknown>((next) => ({ next }), { text })],
+])('%s that all have one text do not copy it', ([, create]) => {
+  const text = Buffer.alloc(2 ** 19, 'lorem ').toString();
+  const items = listOf(500, () => create(text));
+  const before = getHeapStatistics().used_heap_size;
+  const copies = copiesOf(items);
+  expect(getHeapStatistics().used_heap_size - before).toBeLessThan((copies.length * text.length) / 3);
+});
+
+test('what several items refer to is copied once', () => {
+  const [options, bytes] = [{ from: 0 }, new Uint8Array(100)];
+  const wide = Object.fromEntries(listOf(100, (id) => [`field${id}`, id]));
+  const copies = copiesOf([...listOf(50, (id) => ({ options, part: bytes.subarray(id) })), wide, wide]);
+  expect(new Set(copies.slice(0, 50).flatMap((copy) => [copy.options, copy.part.buffer])).size).toBe(2);
+  expect([copies[50] === copies[51], Object.is(copies[50], wide)]).toEqual([true, false]);
+});
+
+test('a chunk has only a few copies of a long text', async () => {
+  const items = Array(200).fill('x'.repeat(2 ** 20));
+  const steps = [0];
+  await workers.map(items, moduleOf('() => 1'), { onProgress: (done) => steps.push(done) });
+  expect(Math.max(...steps.slice(1).map((done, at) => done - steps[at]))).toBeLessThanOrEqual(4);
+});
+
+test('items may form a chain that is too long for a structured clone', async () => {
+  const items = listOf(20_000, (id) => ({ id, previous: undefined as unknown }));
+  for (let id = 1; id < items.length; id++) items[id].previous = items[id - 1];
+  const ids = await workers.map(items, moduleOf('({ previous }) => previous?.id'), { chunk: 10_000 });
+  expect(ids).toEqual([undefined, ...listOf(19_999, Number)]);
+});
+
+test.for([
+  '{ key, at: new Date(id) }',
+  'new (class Row { key = key })()',
+  'new Map([[1, key], [2, Buffer.from("other")]])',
+  '{ key, start: key.subarray(0, 2) }',
+  '{ key: scratch.fill(id).subarray(0, 8), other: scratch.subarray(-8) }',
+  'Object.assign(new Error(), { key })',
+])('the result %s has only its own bytes', async (result) => {
+  const source = `((scratch) => (id) => { const key = Buffer.from(Array(8).fill(id)); return ${result}; })(new Uint8Array(4096))`;
+  const results = await workers.map<{ key?: Uint8Array } & Map<number, Uint8Array>>(
+    listOf(20, Number),
+    moduleOf(source),
+    { chunk: 10 },
+  );
+  const keys = results.map((row) => row.key ?? row.get(1)!);
+  expect(keys.map((key) => [key[7], key.buffer.byteLength])).toEqual(listOf(20, (id) => [id, 8]));
+});
+
+test('views that overlap in a result still do, each with the alignment of its elements', async () => {
+  const source = `() => {
+    const { buffer } = Uint8Array.from({ length: 64 }, (_, at) => at);
+    return [new Uint8Array(buffer, 13, 6), new Uint32Array(buffer, 16, 2), new Uint8Array(buffer, 40, 1)];
+  }`;
+  const [[bytes, words, apart]] = await workers.map<Uint8Array[]>([0], moduleOf(source));
+  expect([[...bytes], words[1], [...apart]]).toEqual([[13, 14, 15, 16, 17, 18], 0x17161514, [40]]);
+  expect([bytes.buffer === words.buffer, bytes.buffer.byteLength, apart.buffer.byteLength]).toEqual([true, 12, 1]);
+});
+
+const CLASSES = [Uint8Array, Int32Array, Float32Array, Float64Array];
+
+test.for(CLASSES)('a map reads a %o at the call, and fills an array of any class', async (Items) => {
+  for (const Into of CLASSES) {
+    const items = Items.from(listOf(5001, (id) => id % 100));
+    const into = new Into(items.length);
+    const mapping = workers.map(items, moduleOf('(item) => item + 1'), { into, chunk: 3000 });
+    items.fill(0);
+    expect([...(await mapping)]).toEqual(listOf(5001, (id) => (id % 100) + 1));
+  }
+});
+
+test('maps that run at once do not share their memory, and a later one reuses it', async () => {
+  using release = vi.spyOn(Scratch.prototype, 'release');
+  const negate = (value: number) => {
+    const numbers = new Float64Array(70_000).fill(value);
+    return workers.map(numbers, moduleOf('(item) => -item'), { into: numbers });
+  };
+  await negate(9);
+  const kept = (release.mock.contexts[0] as Scratch).buffer;
+  const results = await Promise.all([1, 2, 3].map(negate));
+  expect(results.map((numbers) => [...new Set(numbers)])).toEqual([[-1], [-2], [-3]]);
+  expect(release.mock.contexts.filter((scratch) => (scratch as Scratch).buffer === kept)).toHaveLength(2);
+});
+
+test('the memory of a failed map is not reused, as an item may still be running', async () => {
+  using release = vi.spyOn(Scratch.prototype, 'release');
+  const numbers = Float64Array.of(1, 2, 3, 4);
+  const fails = moduleOf('(item) => { if (item === 4) throw new Error("four"); return item; }');
+  await expect(workers.map(numbers, fails, { into: numbers, chunk: 1 })).rejects.toThrow('four');
+  expect(release).not.toHaveBeenCalled();
+});

@@ -1,0 +1,113 @@
+/** Through every transport, a value arrives as its structured clone, as it was at the call. */
+import fc from 'fast-check';
+import { afterAll, describe, expect, test } from 'vitest';
+import { channel, pool, team } from '../../../src/library/index.ts';
+import structureOf from '../pool/structure.ts';
+import * as functions from './functions.ts';
+import { recipes } from './generated.ts';
+
+const FUNCTIONS = new URL('functions.ts', import.meta.url);
+const workers = pool({ threads: 1 });
+const tasks = workers.module(FUNCTIONS);
+const threads = await team(FUNCTIONS, { threads: 2 });
+const messages = channel({ capacity: 2 ** 28 });
+afterAll(() => Promise.all([workers.close(), threads.close()]));
+
+const EACH = { to: 2, schedule: 'static' } as const;
+const first = async (results: unknown): Promise<unknown> => ((await results) as unknown[])[0];
+
+/** Each takes its copy before it returns, and resolves to the values that have arrived. */
+const ROUND_TRIPS: Record<string, (value: unknown) => Promise<unknown[]>> = {
+  async send(value) {
+    messages.send(value);
+    await null;
+    return [messages.receive()];
+  },
+  async sendMany(value) {
+    messages.sendMany([1, value, 'text', value]);
+    await null;
+    return messages.receiveMany().filter((_, at) => at % 2 === 1);
+  },
+  run: async (value) => [await tasks.run('echo', value)],
+  'run, waiting': (value) => Promise.all([0, 1, 2].map(() => tasks.run('echo', value))),
+  broadcast: (value) => tasks.broadcast('echo', value, { replay: false }),
+  map: async (value) => [await first(tasks.map('echoAndOverwrite', [value, 0], { chunk: 2 }))],
+  'team data': (data) => threads.collectAsync('echoData', { ...EACH, data }),
+  'team data, blocking': async (data) => threads.collect('echoData', { ...EACH, data }),
+};
+
+describe.for(Object.entries(ROUND_TRIPS))('%s', ([name, roundTrip]) => {
+  test('generated values arrive as their structured clones', async () => {
+    const arrivesEqual = fc.asyncProperty(recipes({ hasBuffers: !name.startsWith('team') }), async (recipe) => {
+      const value = recipe([]);
+      const expected = structureOf(structuredClone(value));
+      const arriving = roundTrip(value);
+      functions.overwrite(value);
+      const arrived = await arriving;
+      expect(arrived.length).toBeGreaterThan(0);
+      for (const copy of arrived) expect(structureOf(copy)).toBe(expected);
+    });
+    await fc.assert(arrivesEqual, { seed: 192, numRuns: 120 });
+  });
+
+  test('an error keeps its class and fields, wherever it is', async () => {
+    const rows = [{ id: 1 }];
+    const inner = new DOMException('late', 'TimeoutError');
+    const error = Object.assign(new AggregateError([inner], 'all'), { code: 'E_ALL', rows, retry() {} });
+    Object.defineProperty(error, 'cause', { value: error });
+    const value = { byId: new Map([[1, error]]), rows };
+    for (const copy of (await roundTrip(value)) as (typeof value)[]) {
+      const arrived = copy.byId.get(1)!;
+      expect(arrived).toBeInstanceOf(AggregateError);
+      expect([arrived.message, arrived.stack, Object.keys(arrived)]).toEqual(['all', error.stack, ['code', 'rows']]);
+      expect([arrived.cause === arrived, arrived.rows === copy.rows, Error.isError(arrived)]).toEqual([
+        true,
+        true,
+        true,
+      ]);
+      expect(arrived.errors[0]).toBeInstanceOf(DOMException);
+      expect(arrived.errors[0]).toMatchObject({ name: 'TimeoutError', message: 'late', code: 23 });
+    }
+  });
+
+  test('a function is an error, also in an object that an error refers to as well', async () => {
+    const options = { retry() {} };
+    const value = [Object.assign(new Error('failed'), { options }), options];
+    await expect(async () => roundTrip(value)).rejects.toThrow(/Function|could not be cloned/);
+  });
+
+  test('data arrives however deeply it is linked', async () => {
+    class Link {
+      next: unknown;
+    }
+    const wrappers = [
+      (next: unknown) => ({ next }),
+      (next: unknown) => [next],
+      (next: unknown) => new Map([['next', next]]),
+      (next: unknown) => Object.assign(new Link(), { next }),
+    ];
+    let list: unknown = new Date(7);
+    for (let level = 0; level < 20_000; level++) list = wrappers[level % 4](list);
+    for (let link of (await roundTrip(list)) as object[]) {
+      let levels = 0;
+      for (; !(link instanceof Date); levels++) [link] = link instanceof Map ? link.values() : Object.values(link);
+      expect([levels, link.getTime()]).toEqual([20_000, 7]);
+    }
+  });
+});
+
+test('generated values arrive as workerData', async () => {
+  const value = fc.sample(recipes({ hasBuffers: true }), { seed: 192, numRuns: 30 }).map((recipe) => recipe([]));
+  const expected = structureOf(structuredClone(value));
+  await using own = pool({ threads: 1, workerData: value });
+  functions.overwrite(value);
+  expect(await own.module(FUNCTIONS).run('describeWorkerData', 0)).toBe(expected);
+});
+
+test("a pool carries Node.js's own objects", async () => {
+  const { createHistogram } = await import('node:perf_hooks');
+  const value = { blob: new Blob(['abc']), histogram: structuredClone(createHistogram()) };
+  value.histogram.record(5);
+  for (const copy of [await tasks.run('echo', value), await first(tasks.map('echo', [value]))] as (typeof value)[])
+    expect([await copy.blob.text(), copy.histogram.max]).toEqual(['abc', 5]);
+});
