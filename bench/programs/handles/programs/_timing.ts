@@ -4,6 +4,9 @@ import { median } from '../../../../src/stats/median.ts';
 /** Each program checks its results, and returns nanoseconds per operation. */
 export type Programs = Readonly<Record<string, () => Promise<number>>>;
 
+/** `BENCH_SCALE=10` multiplies the size of the data in the groups `copies`, `team` and `values`. */
+export const SCALE = Number(process.env.BENCH_SCALE ?? 1);
+
 /** While V8 compiles, its threads take CPUs from the program's. */
 const WARM_UP_MS = 300;
 /** A slice is long enough to include frequent garbage collections. */

@@ -1,10 +1,10 @@
 /** Work for a pool whose function does almost nothing, so that copying its values takes most of the time. */
 import assert from 'node:assert/strict';
 import { pool } from 'crosscore';
-import { type Programs, timeWarm } from './_timing.ts';
+import { type Programs, SCALE, timeWarm } from './_timing.ts';
 
-const ITEMS = 10_000;
-const NUMBERS = 1_000_000;
+const ITEMS = 10_000 * SCALE;
+const NUMBERS = 1_000_000 * SCALE;
 
 export default function ignore(): number {
   return 1;
@@ -13,6 +13,11 @@ export default function ignore(): number {
 const flat = (id: number) => ({ id, name: `item ${id}`, price: id + 0.5 });
 const nested = (id: number) => ({ id, name: `item ${id}`, tags: ['new', 'red'] });
 const listOf = <T>(length: number, create: (id: number) => T): T[] => Array.from({ length }, (_, id) => create(id));
+
+class Order {
+  readonly at = new Date(0);
+  readonly lines = new Map([[1, 'first']]);
+}
 
 export const createFlat = flat;
 export const createRows = () => listOf(100, flat);
@@ -48,12 +53,13 @@ function timeCall(argument: unknown): Promise<number> {
 export const programs: Programs = {
   'map-of-flat-objects': () => timeMap(listOf(ITEMS, flat)),
   'map-of-nested-objects': () => timeMap(listOf(ITEMS, nested)),
-  'map-of-buffers': () => timeMap(listOf(100, () => new Uint8Array(2 ** 16))),
+  'map-of-instances': () => timeMap(listOf(ITEMS, () => new Order())),
+  'map-of-buffers': () => timeMap(listOf(100 * SCALE, () => new Uint8Array(2 ** 16))),
   'map-to-flat-objects': () => timeResults('createFlat', ITEMS),
-  'map-to-rows': () => timeResults('createRows', 200),
-  'map-to-buffers': () => timeResults('createBuffer', 100),
+  'map-to-rows': () => timeResults('createRows', 200 * SCALE),
+  'map-to-buffers': () => timeResults('createBuffer', 100 * SCALE),
   'map-into-array': () => timeMapInto(ArrayBuffer),
   'map-into-shared-array': () => timeMapInto(SharedArrayBuffer),
-  'call-with-rows': () => timeCall(listOf(1000, flat)),
-  'call-with-dictionary': () => timeCall(Object.fromEntries(listOf(1000, (id) => [`key ${id}`, id]))),
+  'call-with-rows': () => timeCall(listOf(1000 * SCALE, flat)),
+  'call-with-dictionary': () => timeCall(Object.fromEntries(listOf(1000 * SCALE, (id) => [`key ${id}`, id]))),
 };

@@ -1,7 +1,7 @@
 /** Loops of a team of two threads, which only read their plain data. */
 import assert from 'node:assert/strict';
 import { team } from 'crosscore';
-import { type Programs, timeWarm } from './_timing.ts';
+import { type Programs, SCALE, timeWarm } from './_timing.ts';
 
 export function addNumbers(from: number, to: number, { items }: { items: ArrayLike<number> }): number {
   let sum = 0;
@@ -24,17 +24,17 @@ export function addFields(from: number, to: number, { items }: { items: { x: num
   return sum;
 }
 
-/** Its source does not show that it only reads, so each of its loops is checked for writes. */
-export function addFieldsWithHelper(from: number, to: number, data: { items: { x: number; y: number }[] }): number {
-  return addFields(from, to, data);
+export function addWeights(
+  from: number,
+  to: number,
+  data: { words: string[]; weights: Record<string, number> },
+): number {
+  let sum = 0;
+  for (let at = from; at < to; at++) sum += data.weights[data.words[at].toLowerCase()];
+  return sum;
 }
 
-/** As `addFieldsWithHelper`. */
-export function addListsWithHelper(from: number, to: number, data: { items: number[][] }): number {
-  return addLists(from, to, data);
-}
-
-/** Multiplies 3 × 3 matrices by one other. Its many writes make its source slow to analyse. */
+/** Multiplies 3 × 3 matrices by one other. */
 export function multiply(
   from: number,
   to: number,
@@ -54,12 +54,19 @@ export function multiply(
 }
 
 async function timeLoopWithOwnData(): Promise<number> {
-  const matrices = 1000;
+  const matrices = 1000 * SCALE;
   const threads = await team(import.meta.url, { threads: 2 });
   const data = { a: copies(9 * matrices, half), b: copies(9, half), out: sharedHalves(9 * matrices) };
   const timeNs = await timeWarm(1, () => threads.for('multiply', { to: matrices, data }));
   assert(data.out.every((value) => value === 0.75));
   return timeNs;
+}
+
+async function timeLookUps(): Promise<number> {
+  const weights = Object.fromEntries(Array.from({ length: 100_000 * SCALE }, (_, at) => [`word${at}`, 0.5]));
+  const words = Array.from({ length: 5000 }, (_, at) => `Word${at}`);
+  const threads = await team(import.meta.url, { threads: 2, data: { words, weights } });
+  return timeWarm(1, () => assert.equal(threads.sum('addWeights', words.length), words.length / 2));
 }
 
 /** Times a loop over the first `count` items, each of which adds `each` to the sum. */
@@ -84,12 +91,11 @@ const neighbours = () => [1, 2, 3, 4];
 export const programs: Programs = {
   'short-loop': () => timeLoop('addNumbers', sharedHalves(1000), 0.5),
   'pass-over-shared-array': () => timeLoop('addNumbers', sharedHalves(1_000_000), 0.5),
-  'pass-over-plain-array': () => timeLoop('addNumbers', copies(200_000, half), 0.5),
-  'pass-over-points': () => timeLoop('addLists', copies(40_000, point), 2),
-  'pass-over-objects': () => timeLoop('addFields', copies(40_000, particle), 2),
-  'checked-pass-over-objects': () => timeLoop('addFieldsWithHelper', copies(40_000, particle), 2),
-  'checked-pass-over-points': () => timeLoop('addListsWithHelper', copies(40_000, point), 2),
+  'pass-over-plain-array': () => timeLoop('addNumbers', copies(200_000 * SCALE, half), 0.5),
+  'pass-over-points': () => timeLoop('addLists', copies(40_000 * SCALE, point), 2),
+  'pass-over-objects': () => timeLoop('addFields', copies(40_000 * SCALE, particle), 2),
+  'look-ups-in-dictionary': timeLookUps,
   /** As one level of a breadth-first search. */
-  'few-adjacency-lists': () => timeLoop('addLists', copies(40_000, neighbours), 10, 100),
+  'few-adjacency-lists': () => timeLoop('addLists', copies(40_000 * SCALE, neighbours), 10, 100),
   'loop-with-own-data': timeLoopWithOwnData,
 };
