@@ -102,6 +102,20 @@ test.for([
     expect(outcome).toMatchObject({ code: 1, stderr: expect.stringContaining('writes may be lost') });
 });
 
+test.for(['await threads.close();', ''])('%# a write that a nested pool loses fails the program', async (end) => {
+  const tasks = `const inner = 'data:text/javascript,import fs from "node:fs"; export default () => void fs.createWriteStream("no/such/folder")';
+    export default () => pool({ threads: 1 }).run(0, inner);`;
+  const outcome = await run(tasks, `const threads = pool({ threads: 1 }); await threads.run(0, url); ${end}`);
+  expect(outcome).toMatchObject({ code: 1, stderr: expect.stringContaining('writes may be lost') });
+});
+
+test("a signal ends the wait at the program's end, although the program has a listener for it", async () => {
+  const tasks = "export default () => void setInterval(() => process.kill(process.pid, 'SIGINT'), 100);";
+  const main = "process.on('SIGINT', () => {}); await pool({ closeTimeoutMs: 20_000 }).run(0, url);";
+  const { code, stderr } = await run(tasks, main);
+  expect([code === 0, stderr]).toEqual([false, '']);
+});
+
 test("a team's write that fails rejects close()", async () => {
   const tasks = "export default () => void fs.createWriteStream('no/such/folder').write('x');";
   const { stdout } = await run(
@@ -256,6 +270,32 @@ test('a returned writable stream gets its last chunks after close()', async () =
   await writer.close();
   await done();
   expect(words[1]).toBe(6);
+});
+
+const SLOW_SINK = `export default function () {
+  const write = (chunk) => sleep(300).then(() => fs.appendFileSync('out', chunk));
+  const stream = new WritableStream({ write });
+  return transfer(stream, [stream]);
+}`;
+const WRITE_ALL = "for (const chunk of 'ab') await writer.write(chunk); await writer.close();";
+
+test('an idle thread writes all chunks that its stream has accepted, however long they take', async () => {
+  const main = `globalThis.kept = pool({ threads: 1, idleTimeoutMs: 0, closeTimeoutMs: 20 });
+    const exited = new Promise((resolve) => process.on('worker', (worker) => worker.on('exit', resolve)));
+    const alive = setInterval(() => {}, 1000);
+    const writer = (await kept.run(0, url)).getWriter();
+    ${WRITE_ALL}
+    await exited;
+    clearInterval(alive);`;
+  const outcome = await run(SLOW_SINK, main);
+  expect({ ...outcome, file: String(outcome.file) }).toMatchObject({ ...CLEAN, file: 'ab' });
+});
+
+test.for(['await threads.close();', ''])('%# chunks that the deadline cuts off fail the program', async (closing) => {
+  const main = `const threads = pool({ threads: 1, closeTimeoutMs: 20 });
+    const writer = (await threads.run(0, url)).getWriter();
+    ${closing} ${WRITE_ALL}`;
+  expect(await run(SLOW_SINK, main)).toMatchObject({ code: 1, stderr: expect.stringContaining('writes may be lost') });
 });
 
 test.for([

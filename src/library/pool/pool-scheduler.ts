@@ -89,7 +89,7 @@ export class Scheduler {
   #settleClosed: (() => void) | undefined;
   /** Why `close` will be rejected. */
   #loss: Error | undefined;
-  /** Set while the end of the program would report `#loss`, because `close` has not been called. */
+  /** Set while the end of the program would report `#loss`, because no `close` was pending. */
   #forgetLoss: (() => void) | undefined;
   #closeTimer: NodeJS.Timeout | undefined;
   /** The kinds of resources that a warning has named. Each is named once, however many threads it keeps alive. */
@@ -185,7 +185,7 @@ export class Scheduler {
 
   /** Ends each thread once no work is pending, with the close timeout. Settles when the pool has ended. */
   close(): Promise<void> {
-    this.#forgetLoss?.();
+    if (!this.isClosed) this.#forgetLoss?.();
     this.#closed ??= new Promise((resolve, reject) => {
       this.#settleClosed = () => (this.#loss ? reject(this.#loss) : resolve());
     });
@@ -432,8 +432,7 @@ export class Scheduler {
     onChange: () => this.#update(),
     onLoss: (error) => {
       this.#loss ??= error;
-      if (!this.isClosed) this.#forgetLoss ??= failAtProgramEnd(error);
-      else if (!this.#settleClosed) process.emitWarning(error); // The thread has served a stream after `close`.
+      if (!this.#settleClosed) this.#forgetLoss ??= failAtProgramEnd(error);
     },
     onKeptAlive: (kinds) => {
       if (kinds & ~this.#warnedKinds) warnKeptAlive('pool', this.#settings.closeTimeoutMs, kinds);

@@ -36,6 +36,7 @@ import {
   taskModules,
   unreadable,
 } from './pool-messages.ts';
+import { ReturnedSinks } from './pool-streams.ts';
 import { type Parcel, Posted, parcelOf } from './pool-values.ts';
 import { Waiter } from './pool-waiter.ts';
 
@@ -64,6 +65,8 @@ afterExitListeners((code) => {
   Atomics.store(seat.status, HAS_ENDED, 1); // [release] pairs with the waits in PoolThread
   Atomics.notify(seat.status, HAS_ENDED);
 });
+
+const sinks = new ReturnedSinks();
 
 /** Both by the id of the target. Even the second `import()` of a module takes 20 µs. */
 const targets = new Map<i32, Target>();
@@ -116,7 +119,8 @@ function exit(ending: i32): undefined {
     stopForwardingOutput();
     process.on('uncaughtExceptionMonitor', (error) => console.error(error));
   }
-  if (ending !== COLLECTED) exitAfter(seat.closeTimeoutMs, seat.keptAliveBy, ending === RETIRED);
+  if (ending !== COLLECTED)
+    exitAfter(seat.closeTimeoutMs, seat.keptAliveBy, { waitsForIo: ending === RETIRED, isWriting: sinks.isWriting });
 }
 
 function call(target: Target, exported: Exported, argument: unknown): Replying {
@@ -163,6 +167,7 @@ function reply(header: i32, parcel: Parcel, failureOf?: (error: unknown) => Fail
 function send(header: i32, parcel: Parcel, failureOf?: (error: unknown) => Failure): void {
   try {
     link.send(header, parcel);
+    if (parcel instanceof Posted) sinks.add(parcel.transfer);
   } catch (error) {
     link.send(FAILED, new Posted(failureOf?.(error) ?? { what: undefined, cause: pack(error) }));
   }

@@ -285,7 +285,7 @@ export class Pool implements AsyncDisposable {
     if (taskModules.has(target.module))
       throw codedError(
         'ERR_CROSSCORE_INVALID_STATE',
-        `A thread of a pool has called ${call}() for the module that it has itself loaded as a task, so each new thread could start more. Make this call only if (isMainThread), or move the nested tasks to another module.`,
+        `A thread of a pool has called ${call}() for ${target.module}, which it has itself loaded as a task. That could start threads without end. Make this call only if (isMainThread), or move the nested tasks to another module.`,
       );
     if (this.#scheduler.isClosed)
       throw codedError(

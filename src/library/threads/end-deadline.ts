@@ -5,7 +5,7 @@
 import { setInterval } from 'node:timers';
 import type { i32, Words } from '../../contract.ts';
 import { codedError } from '../memory/errors.ts';
-import { warnAtOnce } from './program-end.ts';
+import { programEnd, warnAtOnce } from './program-end.ts';
 import { hasWorkers } from './threads.ts';
 
 export type Owner = 'pool' | 'team';
@@ -22,25 +22,37 @@ const KINDS: readonly { readonly label: string; readonly names: RegExp }[] = [
   { label: 'a child process', names: /ProcessWrap/ },
   { label: 'a pipe', names: /PipeWrap/ },
   { label: 'a file watcher', names: /FSEventWrap|StatWatcher/ },
+  { label: 'pending output', names: /Output/ },
   { label: 'a Worker or MessagePort', names: /Worker|MessagePort/ },
   { label: 'an open handle', names: /./ },
 ];
 /** The bit of the first kind. */
 export const PENDING_IO: i32 = 1;
 
+interface ExitOptions {
+  /** Whether a thread with pending I/O gets another `timeoutMs`. */
+  readonly waitsForIo?: boolean;
+  /** Whether the thread has accepted data that it has not written yet. That counts as pending I/O. */
+  readonly isWriting?: () => boolean;
+}
+
 /**
  * Call it in a thread that the library no longer keeps alive. If the thread still runs after `timeoutMs`, it adds the kinds of
  * its open resources to the word `keptAliveBy`, and exits.
- *
- * @param waitsForIo - whether a thread with pending I/O gets another `timeoutMs`.
  */
-export function exitAfter(timeoutMs: number, keptAliveBy: Words, waitsForIo = false): void {
+export function exitAfter(timeoutMs: number, keptAliveBy: Words, { waitsForIo, isWriting }: ExitOptions = {}): void {
+  function record(kinds: i32): void {
+    Atomics.or(keptAliveBy, 0, kinds); // [relaxed] published by the thread's end; pairs with the load in kindsIn
+  }
+  programEnd.onLoss = () => record(PENDING_IO); // The thread may have a pool or team of its own.
   if (timeoutMs === Number.POSITIVE_INFINITY) return;
   setInterval(() => {
-    const kinds = openKinds();
+    let kinds = openKinds();
     // Without a resource, the thread is about to end, or waits for work that Node.js does not list, such as compression.
-    if (kinds === 0 || (waitsForIo && kinds & PENDING_IO)) return;
-    Atomics.or(keptAliveBy, 0, kinds); // [relaxed] published by the thread's end; pairs with the load in kindsIn
+    if (kinds === 0) return;
+    if (isWriting?.()) kinds |= PENDING_IO;
+    if (waitsForIo && kinds & PENDING_IO) return;
+    record(kinds);
     process.exit();
   }, timeoutMs).unref();
 }
@@ -69,6 +81,9 @@ export function warnKeptAlive(owner: Owner, timeoutMs: number, kinds: i32): void
 function openKinds(): i32 {
   const resources = process.getActiveResourcesInfo();
   if (resources.length === 0 && hasWorkers()) resources.push('Worker'); // Node.js lists only a Worker's ports.
+  // A worker's output waits in a port of Node.js, which the module knows nothing of.
+  const port = resources.indexOf('MessagePort');
+  if (port >= 0 && process.stdout.writableLength + process.stderr.writableLength > 0) resources[port] = 'Output';
   let kinds = 0;
   for (const resource of resources) kinds |= 1 << KINDS.findIndex(({ names }) => names.test(resource));
   return kinds;

@@ -50,7 +50,7 @@ export function watchForwardedOutput(): () => void {
   return () => {
     writeOutputDirectly(STDOUT);
     // The parent's last confirmations are already in the port, and arrive within one whole turn of the event loop.
-    setImmediate(() => setImmediate(repeatUnconfirmed));
+    if (unconfirmed.size > 0) setImmediate(() => setImmediate(repeatUnconfirmed));
   };
 }
 

@@ -5,11 +5,15 @@
  * calls `process.exit()` or crashes waits for nothing, as with an ordinary worker.
  */
 import { codedWarning } from '../memory/errors.ts';
+import { perThread } from './host.ts';
 
 /** Asks threads to end, and returns a function that blocks until they have. That function throws if writes were lost. */
 type Finisher = () => () => void;
 
 const finishers = new Set<Finisher>();
+
+/** A thread's exit code fails no program, so a thread of a pool or team sets `onLoss` to tell its owner. */
+export const programEnd = /* @__PURE__ */ perThread('program-end', () => ({ onLoss(): void {} }));
 
 /** Returns the function that undoes it. */
 export function atProgramEnd(finisher: Finisher): () => void {
@@ -39,12 +43,15 @@ function listenForExit(): void {
 }
 
 function finishAll(): void {
+  // These listeners can no longer run, so they would only keep Ctrl-C from ending the wait.
+  for (const signal of ['SIGINT', 'SIGTERM']) process.removeAllListeners(signal);
   for (const wait of [...finishers].map((finisher) => finisher())) {
     try {
       wait();
     } catch (error) {
       console.error(error);
       process.exitCode ||= 1;
+      programEnd.onLoss();
     }
   }
 }
