@@ -2,19 +2,19 @@
 
 import { commandLine } from '../../io/command-line.ts';
 import { table } from '../../io/table.ts';
-import { discover } from '../../kernel/registry.ts';
 import { findLabs } from '../../lab/find.ts';
 import { FUNCTION_LAB } from '../../lab/function/lab.ts';
 import type { LabSpec } from '../../lab/spec.ts';
-import { type Arguments, pathList } from '../terminal/arguments.ts';
+import type { Arguments } from '../terminal/arguments.ts';
 import type { Command } from '../terminal/command.ts';
 import { EXIT } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import functionCommand from './function.ts';
 import { compareNodeVersions } from './node-versions.ts';
 import { labFor, requestFor } from './own-module.ts';
-import { FLAGS } from './request.ts';
+import { FLAGS, readRunRequest } from './request.ts';
 import { runLab } from './run.ts';
+import { sectionCases } from './section-cases.ts';
 import { runSeries } from './series.ts';
 import { suggestParam } from './suggest-param.ts';
 import { printParameters } from './workload.ts';
@@ -27,7 +27,10 @@ export default {
       type: 'list',
       what: 'compare versions of Node.js in alternating runs (default 6 each). Give the paths of their executables; a single one is compared with the running version',
     },
-    list: { type: 'boolean', what: 'list the sections and parameters of the lab, and measure nothing' },
+    list: {
+      type: 'boolean',
+      what: 'list the lab’s sections with their algorithms, thread counts, presets and parameters, and measure nothing',
+    },
   },
   subcommands: new Map([[FUNCTION_LAB.name, functionCommand]]),
   examples: [
@@ -58,7 +61,8 @@ async function run(args: Arguments): Promise<number> {
   const called = await labFor(args);
   const { lab } = called;
   if (args.has('list')) {
-    printParameters(new Output(false, new AbortController()), lab, await discover(pathList(args.text('also'))));
+    const request = await readRunRequest(lab, args);
+    printParameters(new Output(false, new AbortController()), lab, request.registry, sectionCases(lab, request));
     return EXIT.done;
   }
   const request = await requestFor(called, args);

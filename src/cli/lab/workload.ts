@@ -1,6 +1,7 @@
 /** `--param`, `--section` and `--capacity`, checked against the lab; and the list that `--list` prints. */
 import { requirePowerOfTwo } from '../../arena.ts';
 import { commandLine } from '../../io/command-line.ts';
+import { listed } from '../../io/counted.ts';
 import { table } from '../../io/table.ts';
 import type { Registry } from '../../kernel/registry.ts';
 import { DEFAULT_CAPACITY } from '../../lab/plan/choice.ts';
@@ -151,8 +152,17 @@ function sectionsWith(
   return sections;
 }
 
-/** The sections of each scenario with its parameters; the tunables of algorithms last. */
-export function printParameters(output: Output, lab: LabSpec, found: Registry): void {
+/**
+ * The sections of each scenario with its parameters; the tunables of algorithms last.
+ *
+ * @param casesOf - returns the rows that say what a section measures.
+ */
+export function printParameters(
+  output: Output,
+  lab: LabSpec,
+  found: Registry,
+  casesOf: (id: string) => string[][],
+): void {
   const registry = withOwn(lab, found);
   const print = (rows: readonly (readonly string[])[]): void => {
     for (const line of table(rows, { columns: output.columns, indent: 2, wrapLast: true })) output.line(line);
@@ -171,7 +181,11 @@ export function printParameters(output: Output, lab: LabSpec, found: Registry): 
       `${name}=${sections[0].workload?.typical?.[name] ?? usual}`,
       what,
     ];
-    for (const { id, title } of sections) paragraph(output, `--section ${id}: ${title}`, 'bold');
+    for (const { id, title } of sections) {
+      paragraph(output, `--section ${id}: ${title}`, 'bold');
+      print(casesOf(id));
+    }
+    paragraph(output, `Parameters of ${listed(sections.map(({ id }) => id))}`, 'bold');
     print(
       [...parametersOf(sections[0], registry).values()]
         .filter(({ subjects, isDerived }) => !subjects && !isDerived)

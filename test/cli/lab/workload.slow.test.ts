@@ -4,6 +4,7 @@ import locks from '../../../labs/locks/lab.ts';
 import { expectedDuration } from '../../../src/cli/lab/expected-duration.ts';
 import { splitParams, valuesOf } from '../../../src/cli/lab/param-values.ts';
 import { FLAGS, readRunRequest } from '../../../src/cli/lab/request.ts';
+import { sectionCases } from '../../../src/cli/lab/section-cases.ts';
 import { printParameters } from '../../../src/cli/lab/workload.ts';
 import { readArguments } from '../../../src/cli/terminal/arguments.ts';
 import { concluded } from '../../../src/lab/conclude/concluded.ts';
@@ -132,9 +133,18 @@ describe('in the lab locks', () => {
   test('--list gives each algorithm the default and range of its own tunable', async () => {
     const lines: string[] = [];
     const output = { line: (text = '') => lines.push(text), columns: 200, colour: false };
-    printParameters(output as never, locks, (await request('--quick')).registry);
+    printParameters(output as never, locks, (await request('--quick')).registry, () => []);
     expect(lines.join('\n')).toMatch(/^ +spins=16 .* 0 to 16 \(adaptive\)$/m);
     expect(lines.join('\n')).toMatch(/^ +spins=30 .* 0 to 1000000 \(.*futex.*\)$/m);
+  });
+
+  test('--list says what each preset measures on the machine', async () => {
+    const casesOf = sectionCases(locks, await request('--machine laptop'));
+    expect(casesOf('threads').map(([presets]) => presets)).toEqual(['quick', 'default', 'thorough']);
+    expect(casesOf('threads')[0][1]).toMatch(/^(?!.*ttas).*ticket.* with 1, 2, 4, 8 and 16 threads$/);
+    expect(casesOf('handover')).toEqual([['thorough', expect.stringMatching(/with 2 threads$/)]]);
+    expect(casesOf('fairness')).toEqual([['on request', expect.stringMatching(/with 64 threads$/)]]);
+    expect(casesOf('costs')).toEqual([['not measured', 'needs a real machine']]);
   });
 
   test('only the algorithms of --subjects limit the range of a tunable', async () => {
