@@ -1,3 +1,4 @@
+import { lacksCurve } from '../../src/lab/conclude/predictions.ts';
 import { COST, type Measured, named, type Predictions } from '../../src/lab.ts';
 
 const CENTRAL = { subjects: named('central') };
@@ -53,4 +54,14 @@ export default {
       of: { rows: { ...CENTRAL, section: 'uneven-phases' }, than: { section: 'long-phases' }, quantity: COST },
     },
   ],
+  7: ['central', 'dissemination'].map((part) => ({
+    part,
+    asks: 'factor',
+    lacks: lacksCurve,
+    of: {
+      rows: { section: 'scaling', subjects: named(part), threads: 'one-per-cpu' },
+      than: { threads: 2 },
+      quantity: COST,
+    },
+  })),
 } satisfies Predictions;

@@ -1,5 +1,5 @@
 import type { Rows } from '../../src/lab/conclude/findings.ts';
-import { eachOf, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import { eachOf, lacksCurve, type Predictions } from '../../src/lab/conclude/predictions.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
 import { named } from '../../src/lab/subject-predicates.ts';
 import { LOST_SHARE } from './lost-share.ts';
@@ -33,4 +33,10 @@ export default {
   6: [
     { asks: 'factor', within: 1.5, of: { rows: two('think-time', 'striped'), than: { subjects: named('fetch-add') } } },
   ],
+  7: ['fetch-add', 'striped'].map((part) => ({
+    part,
+    asks: 'change',
+    lacks: lacksCurve,
+    of: { rows: { section: 'adding', subjects: named(part), threads: 'one-per-cpu' }, than: { threads: 1 } },
+  })),
 } satisfies Predictions;

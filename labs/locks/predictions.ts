@@ -1,6 +1,6 @@
 import type { Rows } from '../../src/lab/conclude/findings.ts';
 import { LONGEST_WAIT } from '../../src/lab/conclude/longest-wait.ts';
-import type { Predictions } from '../../src/lab/conclude/predictions.ts';
+import { lacksCurve, type Predictions } from '../../src/lab/conclude/predictions.ts';
 import { COST, FAIRNESS } from '../../src/lab/conclude/quantities.ts';
 import { named } from '../../src/lab/subject-predicates.ts';
 
@@ -33,5 +33,11 @@ export default {
     asks: 'time',
     within: 10,
     of: { rows: { section: 'costs', subjects: named(part) }, quantity: LONGEST_WAIT },
+  })),
+  6: ['ticket', 'mcs'].map((part) => ({
+    part,
+    asks: 'change',
+    lacks: lacksCurve,
+    of: { rows: { section: 'threads', subjects: named(part), threads: 'one-per-cpu' }, than: { threads: 2 } },
   })),
 } satisfies Predictions;

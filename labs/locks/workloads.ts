@@ -1,5 +1,7 @@
 /** The workloads of the lab's tables that no other section measures. */
-import { COSTS_SECTION, WAITS_LOOP } from '../../src/lab/plan/timed-waits.ts';
+
+import { opensWithCurve } from '../../src/lab/plan/thread-counts.ts';
+import { COSTS_SECTION, HOLD_NS, WAITS_LOOP } from '../../src/lab/plan/timed-waits.ts';
 import {
   atThreads,
   type Backend,
@@ -87,12 +89,29 @@ export const thinkTime: SectionSpec = sectionFor('lock', {
   takeaways: [fastestOf({ section: 'think-time', over: isFutex })],
 });
 
-export const costs: SectionSpec = sectionFor('lock', {
-  ...COSTS_SECTION,
-  effort: 'default',
-  subjects: mainLocks,
+const TIMED_LOCKS = {
   backends: { wasm: false },
   baseline: isObject,
   views: ['strategies'],
   takeaways: WAITS_LOOP.takeaways ?? [],
+} as const;
+
+export const costs: SectionSpec = sectionFor('lock', {
+  ...COSTS_SECTION,
+  effort: 'default',
+  subjects: mainLocks,
+  ...TIMED_LOCKS,
+});
+
+export const waits: SectionSpec = sectionFor('lock', {
+  ...COSTS_SECTION,
+  id: 'waits',
+  title: 'Speed, fairness and CPU time with one thread per CPU',
+  question: 'What does each lock cost in time, in the longest wait and in CPU time when many threads wait?',
+  setup:
+    'Threads with a CPU each hold one lock for 20 µs, and ask for it again as soon as they have released it. Every acquisition is timed.',
+  effort: 'default',
+  subjects: mainLocks,
+  sweep: (context) => (opensWithCurve(context) ? onePerCpu(context, [{ insideNs: HOLD_NS }]) : []),
+  ...TIMED_LOCKS,
 });

@@ -101,7 +101,7 @@ export function remainingCpus({ figure, of }: Verdict, found: Findings): Stateme
     : `This machine has ${cores}, and ${threads} unpinned threads`;
   const sharesCores = pinned && later.at(-1)?.adds === 'sibling';
   return {
-    sentence: `${opening} give ${speedup}${clauses.join('')}`,
+    sentence: `${opening} give a speedup of ${speedup}${clauses.join('')}`,
     figure: { ...figure, label: 'the last step' },
     cause: sharesCores ? 'SMT siblings share one core’s execution units.' : undefined,
   };
@@ -116,15 +116,15 @@ const ADDED: Readonly<Record<Resource, string>> = {
 
 /** @param ending - that of a verb whose subject is the added CPUs. */
 function effect(found: Findings, from: SummaryRow, to: SummaryRow, ending: string): string {
-  const { kind, figure, undecided } = versus(found, to, from);
-  if (kind === 'gain') return `add${ending} another ${statedValue(figure)}`;
+  const { kind, undecided } = versus(found, to, from);
+  if (kind === 'gain') return `raise${ending} it to ${speedupText(found, to)}`;
   if (kind === 'loss') return `lower${ending} it to ${speedupText(found, to)}`;
   if (to.cell.simulated) return `change${ending} it by less than the model’s error`;
   if (undecided) return `${undecided.isInverted ? 'lost' : 'added'} ${undecided.factor}${undecided.caveat}`;
   return `make${ending} no clear difference`;
 }
 
-function speedupText(found: Findings, row: SummaryRow): string | undefined {
+export function speedupText(found: Findings, row: SummaryRow): string | undefined {
   const ratio = found.ratio(row, pick(found, { ...PICTURE, ...ONE_THREAD, backend: row.cell.backend }));
   return ratio === null ? undefined : shortTimes(ratio.estimate);
 }

@@ -5,6 +5,7 @@ import {
   crossoverOf,
   named,
   onePerCpu,
+  pick,
   type SectionSpec,
   sectionFor,
   type TableSpec,
@@ -54,7 +55,8 @@ export const LOOP_SECTION: SectionSpec = sectionFor('call', {
 
 export const LOOP_TABLE: TableSpec = {
   name: 'Speedup by a loop’s duration on one thread',
-  valuesAre: '',
+  valuesAre: (found) =>
+    `${pick(found, { section: 'loops', subject: ['team()', 'pool()'] })?.cell.params.threads} threads`,
   section: 'loops',
   bars: 'none',
   than: { subject: PLAIN },

@@ -158,7 +158,9 @@ test('a finding names its workload even if one machine has it only in JavaScript
     concludedFrom(planned, (_, { params }) => (params.spins === 0 ? 4e7 : 2e7)),
   );
   const sentences = (await onMachines(...runs)).labs[0].findings.map(({ sentence }) => sentence);
-  expect(sentences).toContainEqual(expect.stringMatching(/^Atomics.wait takes .* as central \(100 µs phases\)/));
+  expect(sentences).toContainEqual(
+    expect.stringMatching(/^parking \(0 spins\) takes .* as central \(100 µs of work\)/),
+  );
 });
 
 describe('the page', async () => {
@@ -175,9 +177,9 @@ describe('the page', async () => {
     const cells = other.cells.filter(({ id, subject }) => subject !== 'mcs' && !dropped.includes(id));
     const boards = boardsOf(await onMachines(run('tas'), { ...other, cells }));
     const [ours, theirs] = boards.map((board) => textsOf(board, /<th scope="(?:row|col)"[^>]*>(.*?)<\/th>/g));
-    expect(ours).toEqual(expect.arrayContaining(['mcs', '1 µs of work outside']));
+    expect(ours).toEqual(expect.arrayContaining(['mcs', '200 ns inside, 1 µs outside']));
     expect(theirs).toEqual(ours);
-    expect(ours.filter((name) => name.startsWith('≠'))).toEqual(['≠\u00a016 cache lines protected']);
+    expect(ours.filter((name) => name.startsWith('≠'))).toEqual(['≠\u00a016 cache lines, 200 ns outside']);
     expect(boards.map((board) => textsOf(board, /<td class="[^"]*cited">(.*?)<\/td>/g))).toEqual([
       ['1.0 ms'],
       ['1.0 ms'],
@@ -187,6 +189,6 @@ describe('the page', async () => {
   test('has only the winners beyond four machines', async () => {
     const shown = await onMachines(...Array(5).fill(run('tas')));
     expect(boardsOf(shown)).toEqual([]);
-    expect(shown.page()).toContain('16 cache lines protected');
+    expect(shown.page()).toContain('16 cache lines, 200 ns outside');
   });
 });

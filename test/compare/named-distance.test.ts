@@ -165,7 +165,7 @@ describe('near and far', () => {
 
   test('shows only the workloads in which the distance matters', () => {
     expect(new Set(effectsOf(locks()).values.map(({ workload }) => workload))).toEqual(
-      new Set(['16 cache lines protected']),
+      new Set(['16 cache lines, 200 ns outside']),
     );
   });
 

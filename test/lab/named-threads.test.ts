@@ -56,7 +56,7 @@ test.for([
   ['counters', 'fetch-add,striped', 'adding'],
   ['counters', 'counter(threads),counter()', 'read-heavy-by-threads'],
   ['locks', 'mutex(),tas', 'threads'],
-  ['barriers', 'barrier(),tournament', 'episodes'],
+  ['barriers', 'barrier(),tournament', 'scaling'],
   ['speedup', 'guided,static-split', 'picture'],
 ])('%s compares %s on one workload, also when oversubscribed', ([lab, rows, id]) => {
   const [subjects, threads] = [rows.split(','), [2, 5, 16, 40, 48]];

@@ -36,7 +36,7 @@ test('only a table in which spinning threads share CPUs says that they nap', asy
   const tables = (await tablesOf('barriers')).filter(({ notes }) =>
     notes.some((note) => note.includes('sleeps briefly')),
   );
-  expect(tables.map(({ title }) => title)).toEqual(['How to wait']);
+  expect(tables.map(({ title }) => title)).toEqual(['How to wait in a tight loop']);
 });
 
 test('the alternative is the fastest lock that is not for teaching only', () => {

@@ -13,6 +13,7 @@ const SOURCE = { fileName: 'run.json', sha256: '0' };
 export async function checkHandout(lab: LabSpec, machine: ClassMachine): Promise<void> {
   const applies = (sentence: string): boolean =>
     !(sentence.startsWith('With two NUMA nodes') && !machine.shape.packages) &&
+    !(sentence.startsWith('With four or more CPUs') && !machine.shape.coresPerL3) &&
     !(sentence.startsWith('With pinned threads') && machine.cannotPin);
 
   const rounds = await handoutRounds(lab.name);

@@ -99,7 +99,8 @@ test('reads of one word are compared with one shard per thread', () => {
 });
 
 test('the oversubscribed section of a large machine has a takeaway', () => {
-  expect(said(counters, 'adding', 32, ({ threads }) => ({ ns: 10 * threads }))).toMatch(
+  const withoutCurve = { ...counters, sections: counters.sections.map(({ withCurve: _, ...section }) => section) };
+  expect(said(withoutCurve, 'adding', 32, ({ threads }) => ({ ns: 10 * threads }))).toMatch(
     /^adding-crowded: \S+ takes 4\.0x as long with 8 threads as with 2 threads/m,
   );
 });

@@ -27,8 +27,8 @@ function withEvents(record: LabResult, events: (cell: Cell, ops: number) => Part
 function locks(choice: InventedMachine['choice'] = {}, handoffs = HANDOFFS): Screen {
   return inventedScreen(
     'locks',
-    { shape: LAPTOP, choice, sections: ['contended', 'crowded'] },
-    (name, { threads }) => (name === 'ticket' && threads > 16 ? 500_000 : (LOCK_NS[name] ?? 100)),
+    { shape: {}, choice, sections: ['contended', 'crowded'] },
+    (name, { threads }) => (name === 'ticket' && threads > 2 ? 500_000 : (LOCK_NS[name] ?? 100)),
     (record) =>
       withFigures(
         { ...record, request: { choice: { backends: ['js', 'wasm'], ...choice } } as StoredRequest },
@@ -53,7 +53,7 @@ function barriers(sleeps: (cell: Cell, ops: number) => number | null): Screen {
 function counters(vendor: string, v8: string): Screen {
   return inventedScreen(
     'counters',
-    { shape: LAPTOP, choice: { effort: 'quick' }, sections: ['adding', 'one-word'] },
+    { shape: {}, choice: { effort: 'quick' }, sections: ['adding', 'one-word'] },
     () => 50,
     (record) => {
       const { machine } = record;
@@ -69,18 +69,18 @@ test.for(['quick', 'default'] as const)(
   'a %s run separates FIFO order from spinning, and backoff from sleeping',
   (effort) => {
     const { text, tables } = locks({ effort });
-    expect(tables[0].rows.map(({ name }) => name)).toEqual(['ticket', 'mcs', 'tas', 'ttas', 'ttas-backoff', 'futex']);
+    expect(tables[0].rows.map(({ name }) => name)).toEqual(['ticket', 'tas', 'ttas', 'ttas-backoff', 'futex']);
     expect(text).toMatch(/ttas-backoff like ttas, backs off [█▌]+ 25 ns 1\.0 %/);
-    expect(text).toMatch(/ticket FIFO order, mostly spins █+ 500 µs 90 %/);
-    expect(text).toContain('an acquisition takes 500 µs with ticket, but 100 ns with tas');
-    expect(text).toContain('backoff makes ttas 4.0x as fast. The lock changes hands less often');
+    expect(tables[1].rows[0]).toMatchObject({ name: 'ticket', values: ['500 µs', '90 %'] });
+    expect(text).toContain('the throughput is 10 M/s with tas, but only 2.0 k/s with ticket');
+    expect(text).toMatch(/backoff makes ttas 4\.0x as fast\. .* in only 1\.0 % .* ttas in 20 %\. One thread takes/);
   },
 );
 
 test('a cause is withheld if the counts contradict it', () => {
   const { text } = locks({}, { ...HANDOFFS, 'ttas-backoff': 0.3 });
   expect(text).toContain('backoff makes ttas 4.0x as fast.');
-  expect(text).not.toContain('changes hands less often');
+  expect(text).not.toContain('One thread takes');
 });
 
 test('an algorithm that the user names gets a row and its count', () => {
@@ -91,7 +91,7 @@ test('an algorithm that the user names gets a row and its count', () => {
 test('the row of Atomics.wait is a barrier that sleeps', () => {
   const { text } = barriers(({ params }, ops) => (params.spins === 0 ? 15 * ops : 0));
   expect(text).toMatch(
-    /Atomics\.wait sleeps at once █* ?9\.0 µs 15 60 µs spin-then-wait spins first ▌? ?300 ns <0\.001 60 µs/,
+    /parking \(0 spins\) sleeps at once █* ?9\.0 µs 15 60 µs parking spins first ▌? ?300 ns <0\.001 60 µs/,
   );
   expect(text).toContain('at once takes 30x as long as one that spins first');
   expect(text).toContain('central takes 20x as long');
@@ -127,5 +127,5 @@ test('only rings get simulated counts, even if a stored table of locks asks for 
   expect(headsOf(inventedScreen('ringbuf', { shape: {}, sections: ['one-at-a-time'] }, () => 100))).toContain(
     'transfers*',
   );
-  expect(headsOf(locks())).toEqual(['16 threads', 'handoffs']);
+  expect(headsOf(locks())).toEqual(['2 threads', 'changes hands']);
 });

@@ -26,7 +26,7 @@ function printed(record: LabResult, columns: number = 80, verbose: boolean = fal
 }
 
 const DECISIONS: Readonly<Record<string, RegExp>> = {
-  barriers: /sleeping wins: the spinning barrier central takes \S+ as long .* use barrier\(\)/,
+  barriers: /sleeping early wins: the spinning barrier central takes \S+ as long .* use barrier\(\)/,
   batching: /at least \S+ µs of work per barrier/,
   counters: /cas-loop .* cas-backoff .* fetch-add .* striped .* backoff makes a CAS loop .* use counter\(\)/,
   delegation: /a mutex is 1\.4x as fast as flat combining.* use mutex\(\)/,
@@ -35,7 +35,7 @@ const DECISIONS: Readonly<Record<string, RegExp>> = {
   latency: /takes 32 ns/,
   'line-state': /6\.6x as long/,
   litmus: /store buffering 46 % .* store buffer for its cache line/,
-  locks: /with mcs-park, but \S+ ns with futex.* must wake the next thread.* use mutex\(\)/,
+  locks: /M\/s with futex, but only \S+ k\/s with mcs-park.* must wake the next thread.* use mutex\(\)/,
   numa: /one NUMA node/,
   pinning:
     /Pinning gives no clear speedup or slowdown for a round trip .* CI .* µs with both threads pinned on one CPU, but 370 ns/,

@@ -112,7 +112,7 @@ describe('locks', () => {
 
   describe('with backoff, ttas is', () => {
     const run = handoffs(runOf('locks', MACHINES['two CPUs'], ['contended']), { 'ttas-backoff': 0.01 });
-    inEachOutcome((time) => said(run, ({ subject }) => subject === 'ttas-backoff' && time), 'changes hands less', {
+    inEachOutcome((time) => said(run, ({ subject }) => subject === 'ttas-backoff' && time), 'many times in a row', {
       faster: /backoff makes ttas 4\.0x as fast/,
       'slightly faster': /backoff makes ttas 1\.1x as fast/,
       equal: /backoff gives ttas no clear speedup/,
@@ -127,7 +127,7 @@ describe('locks', () => {
     { ticket: 0.1, tas: 0.01, hasCause: false },
   ])('FIFO order explains a slow ticket lock with $ticket handoffs: $hasCause', ({ hasCause, ...shares }) => {
     const text = said(handoffs(quick, shares), ({ subject }) => subject === 'ticket' && 50_000);
-    expect(text).toContain('ticket takes 50x as long as tas');
+    expect(text).toContain('tas has 50x the throughput of ticket');
     expect(text.includes('A FIFO lock goes to the next thread')).toBe(hasCause);
   });
 

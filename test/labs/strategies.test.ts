@@ -62,13 +62,14 @@ describe('the locks lab', () => {
     ]);
     expect(valuesOf(0, 'mutex()')).not.toContain('–');
     expect(tables[0].heads.slice(2)).toEqual([
-      '16 cache lines protected',
-      '1 µs of work outside',
+      'changes hands',
+      '16 cache lines, 200 ns outside',
+      '200 ns inside, 1 µs outside',
       'held for 20 µs',
       '8 threads on 2 CPUs',
     ]);
     expect(new Set(rows.flatMap(({ cells }) => cells).filter((id) => id?.includes('/wasm/'))).size).toBe(48);
-    expect(valuesOf(0, 'ttas')).toEqual(['30 ns', '60 ns', '400 ns', '800 ns', '21 µs', '90 ns']);
+    expect(valuesOf(0, 'ttas')).toEqual(['30 ns', '60 ns', '10 %', '400 ns', '800 ns', '21 µs', '90 ns']);
     expect(lines.filter((line) => /ttas +30 ns .* 90 ns$/.test(line))).toHaveLength(1);
   });
 
@@ -79,7 +80,7 @@ describe('the locks lab', () => {
       [0, 3],
       [0, 1],
     ]);
-    const handoffs = record.overview?.tables.find(({ title }) => title === 'Handoffs');
+    const handoffs = record.overview?.tables.find(({ title }) => title === 'How often the lock changes hands');
     expect(handoffs?.rows[0]).toMatchObject({ name: 'tas', values: ['10 %', '10 %', '40 %'] });
   });
 
@@ -91,16 +92,16 @@ describe('the locks lab', () => {
   });
 
   test('saves visits only where work decides the time, and time is short', () => {
-    const lifetime = (machine: keyof typeof MACHINES, budgetS?: number) => {
+    const lifetime = (machine: keyof typeof MACHINES, section: string, budgetS?: number) => {
       const { cells, cpus, sections } = invent(labs.get('locks')!, MACHINES[machine].shape).plan;
-      const [cell] = sections.find(({ spec }) => spec.id === 'choosing')!.cells;
+      const [cell] = sections.find(({ spec }) => spec.id === section)!.cells;
       return costsOf(settingsFor('default', cells, cpus, budgetS), cell, cpus).lifetime;
     };
-    expect([lifetime('two CPUs'), lifetime('two CPUs', 1000), lifetime('two sockets')]).toEqual([
-      'long',
-      'medium',
-      'medium',
-    ]);
+    expect([
+      lifetime('two CPUs', 'think-time'),
+      lifetime('two CPUs', 'think-time', 1000),
+      lifetime('two sockets', 'contended'),
+    ]).toEqual(['long', 'medium', 'medium']);
   });
 });
 

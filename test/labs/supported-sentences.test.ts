@@ -14,10 +14,10 @@ function textOf(lab: string, timing: Timing): string {
 }
 
 test.for([
-  ['locks', 'ticket', 'With 8 threads on 2 CPUs, an acquisition takes 50 µs with ticket, but 100 ns with tas.'],
+  ['locks', 'ticket', 'With 8 threads on 2 CPUs, the throughput is 10 M/s with tas, but only 20 k/s with ticket.'],
   ['ringbuf', 'post-message', 'ring() passes 10 M/s, but postMessage only 20 k/s'],
-  ['counters', 'fetch-add', 'striped is far faster than fetch-add: 100 ns against 50 µs'],
-  ['structures', 'map-futex', 'map-futex takes 50 µs per'],
+  ['counters', 'fetch-add', 'striped is far faster than fetch-add: 10 M/s against 20 k/s'],
+  ['structures', 'map-futex', 'map-futex has a throughput of only 20 k/s'],
 ])('%s gives a ratio of 500 as two values', ([lab, slow, sentence]) => {
   const { text } = inventedScreen(lab, TWO_CPUS, (name, { params }) =>
     name === slow && !params.thinkNs ? 50_000 : 100,
@@ -51,8 +51,8 @@ test.for([
 
 test('parking has one name on the barriers’ screen', () => {
   const { text } = inventedScreen('barriers', TWO_CPUS, (name) => 100 * name.length);
-  expect(text).toContain('spin-then-wait');
-  expect(text).not.toContain('parking');
+  expect(text).toContain('parking (0 spins)');
+  expect(text).not.toContain('spin-then-wait');
 });
 
 test('long notes displace neither the marks nor the scale of the bars', () => {

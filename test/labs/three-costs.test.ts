@@ -52,15 +52,17 @@ describe('the lock lab', () => {
 
   test('names the locks that starve a thread, with the cause', () => {
     expect(starvation(record)).toMatchObject({ figure: { estimate: 450 }, cause: expect.any(String) });
-    expect(starvation(record)?.sentence).toMatch(/^adaptive and futex .*45 ms.*100 µs/);
+    expect(starvation(record)?.sentence).toMatch(
+      /^adaptive and futex .* 1,600 times with futex, but only once with ticket/,
+    );
   });
 
-  test('leads with every lock that the chart marks, and says how long mutex() waits', () => {
+  test('leads with every lock that the chart marks, and says how often mutex() is overtaken', () => {
     const run = locks({ futex: STARVED, 'ttas-backoff': [[60, 60, 60, 60, 60, 60], 3000] });
     const marked = run.tables[0].rows.filter(({ figures }) => figures.some((figure) => figure?.problem));
     expect(marked.map(({ name }) => name)).toEqual(['ttas-backoff', 'futex']);
     expect(run.record.headline).toMatch(
-      /^ttas-backoff and futex starved .* 60 ms with ttas-backoff.* mutex\(\), it was 100 µs/,
+      /^ttas-backoff and futex starved .* 3,000 times with ttas-backoff.* mutex\(\), it was overtaken once/,
     );
   });
 
@@ -70,9 +72,9 @@ describe('the lock lab', () => {
     expect(highlighted).toEqual(['longest wait', 'longest wait']);
   });
 
-  test('draws no contrast with a ticket lock that waits almost as long', () => {
+  test('contrasts the overtakes, because a pause by the OS can make a fair lock wait as long', () => {
     const run = locks({ futex: STARVED, ticket: [[9, 10, 10, 12, 12, 20], 1] });
-    expect(starvation(run.record)?.sentence).toMatch(/45 ms with futex, and 11 ms with ticket/);
+    expect(starvation(run.record)?.sentence).not.toMatch(/\d [µm]s/);
   });
 
   test.for<[string, Record<string, Waits>]>([
@@ -105,20 +107,35 @@ describe('the lock lab', () => {
     expect((ticket[5].x - ticket[0].x) / (futex[0].x - ticket[4].x)).toBeCloseTo(1, 1);
   });
 
-  test.for([
-    [1, []],
-    [2, []],
-    [16, ['200 ns in the lock, 1 µs outside, by threads']],
-  ] as const)('with %i CPUs, it measures two threads, and the report keeps the other tables', ([cpus, further]) => {
+  test.for([1, 2])('with %i CPUs, it measures two threads, and the report keeps the other tables', (cpus) => {
     const sections = ['one-thread', 'choosing', 'scaling', 'costs'];
     const run = locks({}, { shape: { coresPerL3: cpus }, sections });
     const [, costs, ...others] = run.tables;
     expect(costs.rows.map(({ cells }) => run.record.cells.find(({ id }) => id === cells[0])?.threads)).toEqual(
       Array(9).fill(2),
     );
-    expect(others.map(({ title }) => title)).toEqual(further);
+    expect(others).toEqual([]);
     expect(run.record.overview?.tables.some(({ sections }) => sections?.includes('scaling'))).toBe(true);
     expect(valuesOf(costs, 'ticket')?.at(-1)).toBe(cpus === 1 ? '1.0' : '2.0');
+  });
+
+  test('with 16 CPUs, all of them wait, and a thread that misses half of the trial has starved', () => {
+    const machine = { shape: { coresPerL3: 16 }, sections: ['waits', 'costs'] };
+    const hasFewAcquisitions = (record: LabResult): LabResult => ({
+      ...record,
+      cells: record.cells.map((cell) => ({ ...cell, trials: cell.trials.map((trial) => ({ ...trial, ops: 2500 })) })),
+    });
+    const waits: Record<string, Waits> = { futex: [STARVED[0], 1400], 'mutex()': [STARVED[0], 800] };
+    const { tables, record } = inventedScreen(
+      'locks',
+      machine,
+      () => 30_000,
+      (run) => hasFewAcquisitions(withWaits(run, waits)),
+    );
+    expect(tables.map(({ title, rows }) => [title, rows.length])).toEqual([
+      [expect.stringMatching(/with 16 threads$/), 9],
+    ]);
+    expect(record.headline).toMatch(/^futex starved a thread.* 1,400 times.* 800 times/);
   });
 
   test('a quick run and a simulation time no waits', async () => {
@@ -181,7 +198,7 @@ describe('CPU time', () => {
   test('the barrier lab shows it for uneven phases, in place of the sleeps', () => {
     const timing = (name: string) => ({ ns: 140_000, busy: () => (name === 'parking' ? 0.8 : 1) });
     const { tables, record } = inventedScreen('barriers', MACHINES['two CPUs'], timing);
-    expect(['central', 'Atomics.wait'].map((name) => valuesOf(tables[1], name))).toEqual([['2.0'], ['1.6']]);
+    expect(['central', 'parking (0 spins)'].map((name) => valuesOf(tables[1], name))).toEqual([['2.0'], ['1.6']]);
     const hasSleeps = (shown: readonly OverviewTable[]) => shown.some(({ title }) => title === 'Sleeps');
     expect([hasSleeps(tables), hasSleeps(record.overview!.tables)]).toEqual([false, true]);
   });
@@ -224,9 +241,4 @@ describe('CPU time', () => {
     const cpus = overview!.tables.at(-1)!.rows[0].figures.at(-1);
     expect(cpus).toMatchObject({ quantity: 'cpus-busy', estimate: 4, high: 4 });
   });
-});
-
-test('a fair lock’s wait that the trial cut short is stated as a lower bound', () => {
-  const { record } = locks({ futex: STARVED, ticket: [FAIR[0], 2, true] });
-  expect(starvation(record)?.sentence).toContain('at least 100 µs with ticket');
 });

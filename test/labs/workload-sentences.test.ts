@@ -81,15 +81,12 @@ describe('barriers', () => {
   });
 
   test.for([
-    [1100, /100 µs, sleeping at once takes only 1\.1x as long/],
-    [OUTCOMES.equal, /100 µs, sleeping at once is about as fast/],
-    [OUTCOMES.slower, /100 µs, sleeping at once takes 4\.0x as long/],
-    [OUTCOMES.faster, /100 µs, sleeping at once is 4\.0x as fast/],
-    [OUTCOMES['undecided, slower'], /100 µs, sleeping at once took 1\.6x .* too noisy to decide\.$/],
-  ] as const)('long phases with a sleeper of %o ns', ([time, expected]) => {
+    [129_000, 103_500, /adds 29 µs to a phase of 100 µs, and spinning adds less than 5\.0 µs/],
+    [101_000, 112_000, /adds less than 5\.0 µs to a phase of 100 µs, and spinning adds 12 µs/],
+  ] as const)('long phases of %i ns with a sleeper and %i ns with a spinner', ([sleeper, spinner, expected]) => {
     const findings = findingsOf(run, (cell) => {
-      if (!isAtOnce(cell)) return 1000;
-      return cell.params.workNs === 100_000 ? time : 9000;
+      if (cell.params.workNs === 100_000) return isAtOnce(cell) ? sleeper : spinner;
+      return isAtOnce(cell) ? 9000 : 1000;
     });
     expect(findings[1]).toMatch(expected);
   });
@@ -100,7 +97,9 @@ describe('barriers', () => {
       if (cell.placement.oversubscribed) return name === 'parking' ? 1000 : 9000;
       return isAtOnce(cell) ? 30_000 : name === 'dissemination' ? 300 : 1000;
     });
-    expect(screenFindings(record.overview)[2].sentence).toMatch(/^With 32 threads on 8 CPUs.* 9\.0x/);
+    expect(record.overview.findings.map(({ sentence }) => sentence)).toContainEqual(
+      expect.stringMatching(/^With 32 threads on 8 CPUs.* 9\.0x/),
+    );
   });
 
   test('the choice of a quick run rests on its own row', () => {
@@ -116,10 +115,10 @@ describe('barriers', () => {
     expect(record.overview?.choice?.cell).toContain('/barrier()/');
   });
 
-  test('if sleeping costs nothing, the findings say so, and name the short phases', () => {
+  test('if sleeping costs nothing, the findings say so', () => {
     const aboutSleeping = findingsOf(run, () => 1000).filter((text) => /sleeping|Atomics\.wait/.test(text));
     expect(aboutSleeping).toEqual([
-      expect.stringMatching(/phases of 2 µs, sleeping at once is about as fast/),
+      expect.stringMatching(/sleeping at once adds less than 5\.0 µs/),
       expect.stringMatching(/no clear speedup\.$/),
     ]);
   });

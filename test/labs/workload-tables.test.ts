@@ -47,7 +47,7 @@ describe.for([
     const ids = speedsIn(tables);
     expect(ids.filter((id, at) => ids.indexOf(id) < at)).toEqual([]);
     expect(tables.flatMap(({ notes }) => notes).join()).not.toContain('short of');
-    if (name.endsWith('CPUs')) {
+    if (name === 'two CPUs') {
       expect(tables[0].rows).toHaveLength(strategies);
       expect(speedsIn(tables.slice(0, 1))).toHaveLength(strategies * workloads);
     }
@@ -55,7 +55,7 @@ describe.for([
 });
 
 test.for([
-  ['barriers', ['How to wait', 'Algorithms in a tight loop', 'From JavaScript']],
+  ['barriers', ['How to wait in a tight loop', 'Algorithms in a tight loop', 'From JavaScript']],
   ['counters', ['Additions, by threads', 'From JavaScript, by threads', 'With 99 % reads']],
   ['speedup', ['Speedup', 'Speedup by length of a unit']],
 ] as const)('an older run of %s keeps its tables', ([lab, titles]) => {

@@ -19,7 +19,7 @@ import { temporaryFolder } from '../temporary-folder.ts';
 
 describe('a column of waits in a shaded table', async () => {
   const locks = await findLab('locks');
-  const [workloads] = locks.overview!.tables;
+  const { count: _, ...workloads } = locks.overview!.tables.find(({ id }) => id === 'workloads')!;
   const quantity = medianOf('wait', 'ns', ({ figures }) => figures?.waitNs ?? Number.NaN);
   const columns = [
     { name: 'one thread', section: 'one-thread' },

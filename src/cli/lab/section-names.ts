@@ -25,9 +25,11 @@ export function sectionList(lab: LabSpec, text: string): string[] {
   return [...new Set(ids)];
 }
 
-/** On the screen, a table's title ends with its unit and backend in parentheses. */
+/** On the screen, a table's title ends with its unit and backend in parentheses, perhaps after its thread count. */
 function lookUp(names: ReadonlyMap<string, readonly string[]>, title: string): readonly string[] | undefined {
-  return names.get(normalize(title)) ?? names.get(normalize(title.replace(/\([^()]*\)\s*$/, '')));
+  const withoutUnit = title.replace(/\([^()]*\)\s*$/, '');
+  const withoutThreads = withoutUnit.replace(/ with \d+ threads\s*$/, '');
+  return [title, withoutUnit, withoutThreads].map((name) => names.get(normalize(name))).find(Boolean);
 }
 
 /** Of equal names, the later entry wins: an id before a table's title, and that before a section's. */

@@ -19,9 +19,9 @@ export interface Count {
 }
 
 export const HANDOFFS: Count = {
-  name: 'handoffs',
+  name: 'changes hands',
   quantity: medianOf('changed-hands', 'share', ({ figures }) => figures?.changedHands ?? Number.NaN),
-  meaning: (operation) => `Handoffs are the ${operation}s in which the lock passed to another thread`,
+  meaning: (operation) => `“Changes hands” is the share of ${operation}s in which the lock passed to another thread`,
 };
 
 /** Only Linux reports a thread's context switches. */

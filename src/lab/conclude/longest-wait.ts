@@ -17,8 +17,8 @@ import { type Compared, medianOf, type Quantity, unpaired } from './quantities.t
 const MIN_STARVED_NS = 5e6;
 /** A stall stops the other threads too, so only a thread that each of them has overtaken this often has starved. */
 const MIN_OVERTAKES_PER_THREAD = 100;
-/** Longest waits scatter so much that a smaller ratio is no contrast. */
-const MIN_WAIT_RATIO = 5;
+/** With many threads, a trial has too few acquisitions for that. Missing half of them then counts, if it is so many turns. */
+const MIN_MISSED_TURNS = 10;
 
 const RECOMMENDED = 'mutex()';
 
@@ -44,7 +44,7 @@ export const LONGEST_WAIT: Quantity = {
 /** How often other threads acquired the lock during the longest wait. */
 export const TIMES_OVERTAKEN: Quantity = {
   ...medianOf('times-overtaken', '', ({ figures }) => figures?.overtaken ?? Number.NaN),
-  format: (count) => Number(Math.round(count).toPrecision(2)).toLocaleString('en-GB'),
+  format: overtakesText,
 };
 
 export const WAIT_COLUMN = {
@@ -101,7 +101,9 @@ function starves(row: SummaryRow, found: Findings): boolean {
   const [wait, overtaken] = [LONGEST_WAIT, TIMES_OVERTAKEN].map((own) => own.measure(found, row, undefined));
   if (wait === null || overtaken === null) return false;
   const otherThreads = Math.max(1, row.cell.threads - 1);
-  return wait.estimate >= MIN_STARVED_NS && overtaken.estimate >= MIN_OVERTAKES_PER_THREAD * otherThreads;
+  const turns = overtaken.estimate / otherThreads;
+  const missesHalf = overtaken.estimate >= median(row.cell.trials.map(({ ops }) => ops)) / 2;
+  return wait.estimate >= MIN_STARVED_NS && turns >= (missesHalf ? MIN_MISSED_TURNS : MIN_OVERTAKES_PER_THREAD);
 }
 
 /**
@@ -111,8 +113,8 @@ function starves(row: SummaryRow, found: Findings): boolean {
  * @param fair - the lock that they are compared with.
  */
 export function starvationFinding(table: TableSpec, fair: string): QuestionSpec {
-  const waitOf = (found: Findings, subject: string): Figure | undefined =>
-    found.figure(pick(found, { ...table, subject }), undefined, {}, LONGEST_WAIT).at(0);
+  const figureOf = (found: Findings, subject: string, quantity: Quantity): Figure | undefined =>
+    found.figure(pick(found, { ...table, subject }), undefined, {}, quantity).at(0);
   return {
     table,
     of: { where: starves, take: 'worst' },
@@ -121,15 +123,21 @@ export function starvationFinding(table: TableSpec, fair: string): QuestionSpec 
     isWarning: true,
     answer({ figure, of, than }, found) {
       const rows = pickAll(found, { ...table, where: starves });
-      const waitNs = (subject: string): number => Number(waitOf(found, subject)?.estimate);
+      const waitNs = (subject: string): number => Number(figureOf(found, subject, LONGEST_WAIT)?.estimate);
       const subjects = rows.map(({ cell }) => cell.subject).sort((a, b) => waitNs(b) - waitNs(a));
-      const [longest, fairWait] = [of, than].map(({ subject }) => waitOf(found, subject) as Figure);
-      const isMuchShorter = !fairWait.isLowerBound && longest.estimate >= MIN_WAIT_RATIO * fairWait.estimate;
-      const waits = `${waitText(longest)} with ${of.name}, ${isMuchShorter ? 'but only' : 'and'} ${waitText(fairWait)} with ${than.name}`;
-      const objectWait = [of.subject, fair].includes(RECOMMENDED) ? undefined : waitOf(found, RECOMMENDED);
+      // A fair lock's longest wait is a pause by the OS, so only the counts tell the locks apart.
+      const [most, fewest, ofObject] = [of.subject, fair, RECOMMENDED].map((subject) =>
+        figureOf(found, subject, TIMES_OVERTAKEN),
+      );
+      if (most === undefined || fewest === undefined) return undefined;
+      const joint = 2 * fewest.estimate <= most.estimate ? 'but only' : 'and';
+      const counts = `${timesText(most)} with ${of.name}, ${joint} ${timesText(fewest)} with ${than.name}`;
+      const isObjectNamed = [of.subject, fair].includes(RECOMMENDED);
       return {
-        sentence: `${listed(subjects.map(subjectName))} starved a thread: in the median trial, the longest wait was ${waits}`,
-        remarks: [objectWait && `With ${RECOMMENDED}, it was ${waitText(objectWait)}`],
+        sentence: `${listed(subjects.map(subjectName))} starved a thread: during its longest wait, a thread was overtaken ${counts}`,
+        remarks: [
+          ofObject && !isObjectNamed ? `With ${RECOMMENDED}, it was overtaken ${timesText(ofObject)}` : undefined,
+        ],
         cause: rows.every((row) => sleeps(found.subject(row) as LockSpec)) ? SLEEPER_CAUSE : GENERAL_CAUSE,
         isCauseCounted: true,
         // The sentence states two values of the table, and no ratio that an interval could belong to.
@@ -137,6 +145,14 @@ export function starvationFinding(table: TableSpec, fair: string): QuestionSpec 
       };
     },
   };
+}
+
+function timesText({ estimate }: Figure): string {
+  return ['0 times', 'once', 'twice'][Math.round(estimate)] ?? `${overtakesText(estimate)} times`;
+}
+
+function overtakesText(count: number): string {
+  return Number(Math.round(count).toPrecision(2)).toLocaleString('en-GB');
 }
 
 export function waitText(wait: Figure): string {

@@ -6,6 +6,7 @@ import { captionText, isUnpinnedAmongPinned, operationsText, timeText } from '..
 import { paramText } from '../../results/text/param-text.ts';
 import { BACKEND_NAMES } from '../../results/text/series-style.ts';
 import { subjectName } from '../../results/text/subject-name.ts';
+import { threadsOf } from '../../results/values/case-roles.ts';
 import { distinctFunctions } from '../../results/values/function-views.ts';
 import { sumsThreads } from '../../results/values/thread-shares.ts';
 import type { Findings } from './findings.ts';
@@ -13,11 +14,16 @@ import type { Entry } from './overview.ts';
 import type { Grid } from './overview-grid.ts';
 import { RATE } from './quantities.ts';
 
-export function tableCaption(record: LabResult, entries: readonly Entry[]): string | undefined {
+/** @param namedParams - the table's title gives their values already. */
+export function tableCaption(
+  record: LabResult,
+  entries: readonly Entry[],
+  namedParams: readonly string[] = [],
+): string | undefined {
   const cells = entries.map(({ row }) => row.cell);
   const hasFunctions = cells.some(({ functions = [] }) => distinctFunctions(functions).length > 1);
   const summed = hasFunctions && 'A function’s calls are summed over the threads that run it.';
-  return [captionText(record, cells), summed].filter(Boolean).join(' ') || undefined;
+  return [captionText(record, cells, false, namedParams), summed].filter(Boolean).join(' ') || undefined;
 }
 
 /** Returns `Locks by workload (time per acquisition, in WebAssembly)`. Of the settings, it has only those that the user chose. */
@@ -36,7 +42,7 @@ export function screenTitle(found: Findings, grid: Grid, title: string, entries:
 
 /** The columns of a sweep name another parameter, so its title gives the thread count. */
 function sweepThreads({ spec: { sweeps } }: Grid, cells: readonly Cell[]): string | undefined {
-  const [threads, ...others] = new Set(cells.map((cell) => cell.threads));
+  const [threads, ...others] = new Set(cells.map(threadsOf));
   return sweeps === undefined || sweeps === 'threads' || others.length > 0 ? undefined : counted(threads, 'thread');
 }
 

@@ -29,21 +29,28 @@ export function select(
   quantity: Quantity = COST,
 ): Placed[] {
   const { table: spec = home, take, fits, ...filter } = typeof selector === 'string' ? { subject: selector } : selector;
-  const table = grids.findIndex((grid) => grid.spec === spec || grid.replaced?.some((other) => other.spec === spec));
-  // A selector for a replaced table finds only the cases that this table would have shown.
-  const replaced = grids[table]?.replaced?.find((grid) => grid.spec === spec);
-  const scope = replaced && new Set(entriesOf(replaced).map(({ row }) => row.cell.id));
-  const entries = (grids[table]?.rows ?? []).flatMap(({ name, entries: own }, line) =>
-    own.flatMap((entry, column) => (entry?.figure ? { ...entry, name, table, column, line } : [])),
-  );
+  const entries = grids.flatMap((grid, table) => entriesFor(spec, grid, table));
   const matches = (entry: Placed): boolean =>
     (quantity === COST ? showsSpeed(entry) : entry.part.quantity === quantity) &&
-    (scope?.has(entry.row.cell.id) ?? true) &&
     isRankable(entry.row.cell, found.record) &&
     (fits?.(entry) ?? true) &&
     pickAll(found, merged(entry.part, filter)).some(({ cell }) => cell.id === entry.row.cell.id);
   const order = take === 'worst' ? -1 : 1;
-  return entries.filter(matches).sort((a, b) => b.column - a.column || order * (speedOf(b) - speedOf(a)));
+  return entries
+    .filter(matches)
+    .sort((a, b) => a.table - b.table || b.column - a.column || order * (speedOf(b) - speedOf(a)));
+}
+
+/** A selector for a replaced table finds only the cases that this table would have shown, in whichever table they are. */
+function entriesFor(spec: TableSpec, grid: Grid, table: number): Placed[] {
+  const source = grid.spec === spec ? grid : grid.replaced?.find((other) => other.spec === spec);
+  if (source === undefined) return [];
+  const scope = new Set(entriesOf(source).map(({ row }) => row.cell.id));
+  return grid.rows.flatMap(({ name, entries }, line) =>
+    entries.flatMap((entry, column) =>
+      entry?.figure && scope.has(entry.row.cell.id) ? { ...entry, name, table, column, line } : [],
+    ),
+  );
 }
 
 /** No measurement influences this order. */

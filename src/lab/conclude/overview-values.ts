@@ -45,6 +45,7 @@ export function entryText(entry: Entry | undefined, usualText: (figure: Figure) 
   if (figure === undefined) return '?';
   const text = part.text?.(row, figure) ?? part.quantity?.format?.(figure.estimate) ?? usualText(figure);
   if (figure.isLowerBound) return `${LOWER_BOUND_MARK} ${text}`;
+  if (figure.isUpperBound) return `< ${text}`;
   return isNoisy(entry) ? NOISY_MARK + text : text;
 }
 

@@ -1,4 +1,5 @@
 import type { Figure } from '../../results/format/schema.ts';
+import { MIN_CPUS_FOR_CURVE } from '../plan/thread-counts.ts';
 import { named } from '../subject-predicates.ts';
 import type { Bound } from './bounds.ts';
 import type { Comparison, Simulable } from './claims.ts';
@@ -69,4 +70,9 @@ export function nextOver(rows: Rows, at: number): Measured {
     const [near, far] = found.select({ ...rows, take: 'each' }, '', rows.backend ?? 'wasm').slice(at);
     return far ? found.figure(far, near, {}, COST) : [];
   };
+}
+
+/** The `lacks` of a question about a lab's curve. */
+export function lacksCurve({ cpus }: Findings): string | undefined {
+  return cpus >= MIN_CPUS_FOR_CURVE ? undefined : `${MIN_CPUS_FOR_CURVE} CPUs`;
 }

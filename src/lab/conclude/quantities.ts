@@ -33,7 +33,7 @@ export interface Quantity {
     found: Compared,
     row: SummaryRow,
     than: SummaryRow | undefined,
-  ): (Ratio & Pick<Figure, 'isLowerBound'>) | null;
+  ): (Ratio & Pick<Figure, 'isLowerBound' | 'isUpperBound'>) | null;
   /** Writes a value for a table, where its unit does not say how. */
   format?(estimate: number): string;
   /** It is a time that cannot exceed the length of a trial. */

@@ -11,6 +11,7 @@ import { speedupClause } from '../../results/text/speedup-clause.ts';
 import { subjectName } from '../../results/text/subject-name.ts';
 import { cellsOf } from '../../results/text/words.ts';
 import type { Contest } from '../../results/values/baseline-contest.ts';
+import { threadsOf } from '../../results/values/case-roles.ts';
 import { marginOf } from '../../results/values/contest.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
 import { cpusOf } from '../../results/values/usable-cpus.ts';
@@ -33,7 +34,7 @@ export function onCpus(cell: Cell, { record }: Findings): string {
 
 /** Returns `16 threads`, or `8 threads on 2 CPUs` if they share CPUs. */
 export function threadsOnCpus(cell: Cell, { record }: Findings): string {
-  return oversubscriptionText(cell, record) ?? counted(cell.threads, 'thread');
+  return oversubscriptionText(cell, record) ?? counted(threadsOf(cell), 'thread');
 }
 
 function leadText(lead: Lead, cell: Cell, found: Findings): string {

@@ -40,7 +40,7 @@ export function workloadSuffix(
   const needsTitle = !head && !alike.every(hasOtherBackend);
   const needsBackend = !isBackendStated && !isBackendColumn && alike.some(hasOtherBackend);
   const parts = [
-    needsTitle && asPhrase((row.cell.simulated && spec.simulatedName) || spec.name),
+    needsTitle && (spec.workloadName ?? asPhrase((row.cell.simulated && spec.simulatedName) || spec.name)),
     !isThreadCount && head,
     comparesAlgorithms && pair.find(hasVariants)?.name,
     needsBackend && `in ${BACKEND_NAMES[row.cell.backend]}`,

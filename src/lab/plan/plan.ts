@@ -27,6 +27,7 @@ import {
   type SectionCells,
 } from './plan-section.ts';
 import { stagesOf } from './stages.ts';
+import { opensWithCurve } from './thread-counts.ts';
 
 export interface PlannedSection {
   /** Worded for this run. */
@@ -66,11 +67,14 @@ interface Draft extends Omit<PlannedSection, 'baseline'> {
 }
 
 /** @throws PlacementRefused when `choice.pin` or `choice.memory` names something that the machine does not have. */
-export function planRun(lab: LabSpec, found: Registry, machine: Topology, choice: Choice): Plan {
-  const registry = withOwn(lab, found);
+export function planRun(declared: LabSpec, found: Registry, machine: Topology, choice: Choice): Plan {
+  const registry = withOwn(declared, found);
   place(machine, choice.pin, 2); // what no machine or not this one has is refused here, before any cell is looked at
   const memory = choice.memory == null ? null : memoryTarget(machine, choice.memory);
-  const stages = stagesOf(lab, machine, choice);
+  const stages = stagesOf(declared, machine, choice);
+  const lab = opensWithCurve(stages.main.context)
+    ? { ...declared, sections: declared.sections.map(besideCurve) }
+    : declared;
   const planning = { lab, registry, choice, usualPin: usualPin(machine), memory };
   const doubling = doublingSections(lab, choice).flatMap((spec) => draftsOf(planning, spec, stages));
   const { bySection, refused } = draftsOfLab(planning, stages);
@@ -100,6 +104,10 @@ export function planRun(lab: LabSpec, found: Registry, machine: Topology, choice
       drafts.filter(({ cells }) => cells.length === 0).map(({ spec, notes }) => [spec.id, notes.at(-1)]),
     ),
   };
+}
+
+function besideCurve({ withCurve, ...section }: SectionSpec): SectionSpec {
+  return { ...section, ...withCurve };
 }
 
 /** @param own - as the section planned them. @param shared - the same cases, as the first section that has them describes them. */

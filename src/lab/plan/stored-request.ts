@@ -5,7 +5,7 @@ import { parseList } from '../../machine/parse-list.ts';
 import type { Cpu, Topology } from '../../machine/types.ts';
 import type { LabResult, StoredRequest } from '../../results/format/schema.ts';
 import { hashOf } from '../measure/config-hash.ts';
-import type { LabSpec } from '../spec.ts';
+import type { LabSpec, SectionSpec } from '../spec.ts';
 import { type Workload, withWorkload } from '../workload/workload-lab.ts';
 import { whereOf } from './cell-id.ts';
 import { withOwn } from './own-registry.ts';
@@ -65,7 +65,12 @@ export function planAgain(declared: LabSpec, registry: Registry, record: LabResu
 function withMeasuredSections(lab: LabSpec, { sections }: LabResult): LabSpec {
   const measured = new Set(sections.map(({ id }) => id));
   const inAnyPreset = { effort: 'quick', simulatedEffort: 'quick' } as const;
-  return { ...lab, sections: lab.sections.map((own) => (measured.has(own.id) ? { ...own, ...inAnyPreset } : own)) };
+  const due = (own: SectionSpec): SectionSpec => ({
+    ...own,
+    ...inAnyPreset,
+    withCurve: { ...own.withCurve, effort: 'quick' },
+  });
+  return { ...lab, sections: lab.sections.map((own) => (measured.has(own.id) ? due(own) : own)) };
 }
 
 export function topologyOf({ machine: { topology, cpu, allowed }, request }: LabResult): Topology {

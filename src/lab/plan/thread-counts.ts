@@ -158,6 +158,21 @@ export function mostPerCpu({ threads, cpus }: SweepContext): number | null {
   return most >= 2 ? most : null;
 }
 
+/** Returns whether the run has enough threads with a CPU each for a curve. */
+export function opensWithCurve(context: SweepContext): boolean {
+  return (mostPerCpu(context) ?? 0) >= MIN_CPUS_FOR_CURVE;
+}
+
+/** The points of a lab's curve. Oversubscription is a workload of its own, unless `--threads` names such a count. */
+export function wholeCurve({ threads, cpus, maxThreads = cpus }: SweepContext): { threads: number }[] {
+  return atThreads(...threads.filter((count) => count <= maxThreads));
+}
+
+/** The first and the last point of a lab's curve. */
+export function curveEnds({ threads, cpus }: SweepContext): { threads: number }[] {
+  return atThreads(...outermost(threads.filter((count) => count <= cpus)));
+}
+
 /** The most threads, where they outnumber the CPUs; else `null`. */
 export function mostOversubscribed({ threads, cpus }: SweepContext): number | null {
   const most = Math.max(...threads);

@@ -7,12 +7,13 @@ import type { TableSpec } from '../conclude/overview.ts';
 import type { SecondLoop, SectionSpec } from '../spec.ts';
 
 /** With a shorter critical section, the machine's own stalls are longer than the waits that a lock causes. */
-const HOLD_NS = 20_000;
+export const HOLD_NS = 20_000;
 
 /** A lab adds its rows. */
 export const COSTS_TABLE = {
   id: 'costs',
   name: 'Two threads that hold the lock for 20 µs at a time',
+  namedParams: ['insideNs'],
   valuesAre: '',
   section: 'costs',
   columns: THREE_COSTS,

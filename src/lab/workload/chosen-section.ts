@@ -19,6 +19,7 @@ export function chosenSection(
     isSupplement: _isSupplement,
     onRequest: _onRequest,
     isSimulatedOnRequest: _isSimulatedOnRequest,
+    withCurve,
     ...section
   } = declared;
   const names = namedSubjects(choice);
@@ -37,6 +38,8 @@ export function chosenSection(
       named.includes(subject) || (due.length > 0 ? section.subjects(subject) : usual.includes(subject)),
     sweep: (context, subject) =>
       (named.includes(subject) || isEmpty(context) ? shortestSweep : sweep)(context, subject),
+    // The user's values replace the lab's workloads, so they do not depend on its curve.
+    ...(withCurve && !hasValues && { withCurve: chosenSection({ ...section, ...withCurve }, registry, choice, false) }),
     ...(needsJavaScript(section, named) && { backends: { ...section.backends, js: true } }),
     ...(label && {
       label(params, subject, site) {

@@ -14,7 +14,8 @@ const MAX_BAR = 20;
 const MIN_NAME = 12;
 /** With this much room, a long name wraps beside its values. */
 const MIN_WRAPPED_NAME = 24;
-const MAX_HEAD_LINES = 3;
+const MAX_HEAD_LINES = 4;
+const SPACE_OUTSIDE_DURATION = / (?![nµm]s\b)/;
 /** A title that is wider than the names by more than this gets a line of its own, so that the values stay near their names. */
 const MAX_TITLE_OVERHANG = 30;
 
@@ -105,10 +106,10 @@ function headLines(overview: ShownTable, columns: number): string[][] {
   return [[...overview.heads]];
 }
 
-/** Makes a head as narrow as it can be on so many lines, without breaking a word. */
+/** Makes a head as narrow as it can be on so many lines, without breaking a word or a duration. */
 function wrapHead(head: string, maxLines: number): string[] {
   const text = printable(head);
-  for (let width = maxWidth(text.split(' ')); width < textWidth(text); width++) {
+  for (let width = maxWidth(text.split(SPACE_OUTSIDE_DURATION)); width < textWidth(text); width++) {
     const lines = wrapWidth(text, width);
     if (lines.length <= maxLines) return lines;
   }

@@ -7,7 +7,8 @@ import { cpusOf, usableCpus } from '../values/usable-cpus.ts';
 import { cellValues, failureOf, nsPerOp } from '../values/value.ts';
 
 /** The error of calibrated work: the clock frequency may rise after the calibration. */
-const TOLERANCE = 1.05;
+export const WORK_ERROR = 0.05;
+const TOLERANCE = 1 + WORK_ERROR;
 /** A thread's CPU time is scaled to the part of the trial that counts, which adds to that error. */
 const CPU_TOLERANCE = 1.15;
 

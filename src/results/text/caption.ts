@@ -13,24 +13,31 @@ import { isOneTightLoop, settingsInSentence } from './workload-text.ts';
  * Returns `The benchmark ran in a tight loop with 64 keys.`, or nothing if the cases share no setting.
  *
  * @param namesBackend - for a table or a chart whose title does not.
+ * @param namedParams - the title gives their values.
  */
 export function captionText(
   record: LabResult,
   cells: readonly Cell[],
   namesBackend: boolean = false,
+  namedParams: readonly string[] = [],
 ): string | undefined {
   const params = cells.find(({ functions }) => functions)?.params ?? {};
   // A scenario without parameters has its thread counts above the columns.
   const declared = Object.keys(params).length > 1 ? params : {};
   const chosen = Object.keys(record.request.workload?.values ?? declared);
+  const withoutNamed = (cell: Cell): Cell => ({
+    ...cell,
+    params: Object.fromEntries(Object.entries(cell.params).filter(([name]) => !namedParams.includes(name))),
+  });
+  const unnamed = cells.map(withoutNamed);
   const settings = [
     ...sweptThreads(record, cells, chosen),
-    ...settingsInSentence(cells, chosen, commonPauseNs(record, cells)),
+    ...settingsInSentence(unnamed, chosen, commonPauseNs(record, cells)),
   ];
   const conditions = [
     isUnpinnedAmongPinned(record, cells) && 'unpinned',
     namesBackend && backendText(cells),
-    isOneTightLoop(cells) && 'in a tight loop',
+    isOneTightLoop(cells) && isOneTightLoop(unnamed) && 'in a tight loop',
     settings.length > 0 && `with ${listed(settings)}`,
   ].filter(Boolean);
   return conditions.length > 0 ? `The benchmark ran ${conditions.join(' ')}.` : undefined;

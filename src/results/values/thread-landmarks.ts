@@ -4,8 +4,33 @@ import type { Cell, LabResult } from '../format/schema.ts';
 
 type Place = NonNullable<LabResult['machine']['topology']['places']>[number];
 
+interface Landmark {
+  readonly name: string;
+  /** Completes "From 8 to 16 threads, which". */
+  readonly beyond: string;
+}
+
+const LANDMARKS = {
+  cores: { name: 'all cores', beyond: 'adds the SMT siblings' },
+  fastCores: { name: 'the fast cores', beyond: 'adds slow cores' },
+  package: { name: 'one socket', beyond: 'adds another socket' },
+  numa: { name: 'one NUMA node', beyond: 'adds another NUMA node' },
+  l3: { name: 'one L3 cache', beyond: 'adds another L3 cache' },
+  unpinnedCores: { name: 'as many as cores', beyond: 'is more threads than cores' },
+  unpinnedFastCores: { name: 'as many as fast cores', beyond: 'is more threads than fast cores' },
+} as const satisfies Record<string, Landmark>;
+
 /** What the case's threads fill exactly, one on each core: `the fast cores`. Of unpinned threads, only the number is known. */
-export function landmarkOf({ threads, placement }: Cell, record: LabResult): string | undefined {
+export function landmarkOf(cell: Cell, record: LabResult): string | undefined {
+  return findLandmark(cell, record)?.name;
+}
+
+/** Says what a curve's next step adds, if the case's threads fill a part of the machine. */
+export function beyondLandmark(cell: Cell, record: LabResult): string | undefined {
+  return findLandmark(cell, record)?.beyond;
+}
+
+function findLandmark({ threads, placement }: Cell, record: LabResult): Landmark | undefined {
   const all = usablePlaces(record);
   const { pinned, cpus } = placement;
   const fills = (places: readonly Place[]): boolean =>
@@ -14,11 +39,10 @@ export function landmarkOf({ threads, placement }: Cell, record: LabResult): str
     pinned && [...Map.groupBy(all, (place) => place[level]).values()].some(fills);
 
   if (all.length <= threads) return undefined;
-  if (fills(all)) return pinned ? 'all cores' : 'as many as cores';
-  if (fills(placesByKind(record).at(-1) ?? [])) return pinned ? 'the fast cores' : 'as many as fast cores';
-  if (fillsOne('package')) return 'one socket';
-  if (fillsOne('numa')) return 'one NUMA node';
-  return fillsOne('l3') ? 'one L3 cache' : undefined;
+  if (fills(all)) return pinned ? LANDMARKS.cores : LANDMARKS.unpinnedCores;
+  if (fills(placesByKind(record).at(-1) ?? [])) return pinned ? LANDMARKS.fastCores : LANDMARKS.unpinnedFastCores;
+  const level = (['package', 'numa', 'l3'] as const).find(fillsOne);
+  return level && LANDMARKS[level];
 }
 
 /** Like `landmarkOf`, but it also names the end of a whole curve. */

@@ -247,14 +247,13 @@ const inJs: Check = ({ backend }) => expect(backend).toBe('js');
 /** By lab, and by the name of a table, row or column. `#` stands for any number. */
 export const MEANINGS: Record<string, Record<string, readonly Check[]>> = {
   barriers: {
-    'tight loop': [onAllCpus, repeats(WAIT)],
-    '2 µs phases': [onAllCpus, repeats(WAIT, 2000)],
-    '100 µs phases': [onAllCpus, repeats(WAIT, 100_000)],
-    '0 to 200 µs phases': [onAllCpus, unevenPhases],
-    'tight loop on shared CPUs': [sharesCpus, repeats(WAIT)],
-    '100 µs phases on shared CPUs': [sharesCpus, repeats(WAIT, 100_000)],
-    'Atomics.wait': [runs({ name: 'parking' }), sets({ spins: 0 })],
-    'spin-then-wait': [runs({ name: 'parking' }), ({ params }) => expect(params.spins).toBeGreaterThan(0)],
+    '#': [threadsOfColumn, repeats(WAIT)],
+    '2 µs of work': [onAllCpus, repeats(WAIT, 2000)],
+    '100 µs of work': [onAllCpus, repeats(WAIT, 100_000)],
+    '0 to 200 µs of work': [onAllCpus, unevenPhases],
+    'no work on shared CPUs': [sharesCpus, repeats(WAIT)],
+    '100 µs of work on shared CPUs': [sharesCpus, repeats(WAIT, 100_000)],
+    'parking (0 spins)': [runs({ name: 'parking' }), sets({ spins: 0 })],
   },
   batching: {
     '#': [onOwnCpus(2)],
@@ -264,8 +263,7 @@ export const MEANINGS: Record<string, Record<string, readonly Check[]>> = {
     barrier: [perBatch((units) => [WAIT, ...units])],
   },
   counters: {
-    'one thread': [onOwnCpus(1), repeats('add')],
-    'tight loop': [onAllCpus, repeats('add')],
+    '#': [threadsOfColumn, repeats('add')],
     '100 ns of think time': [onAllCpus, repeats('add', 100)],
     'mostly think time': [onAllCpus, repeats('add', 1000 * (CPUS - 1))],
     '99 % reads': [onAllCpus, reads99Percent('read', 'add')],
@@ -309,10 +307,9 @@ export const MEANINGS: Record<string, Record<string, readonly Check[]>> = {
     atomic: [accesses('atomic')],
   },
   locks: {
-    'one thread': [onOwnCpus(1), repeats('lock', 'unlock')],
-    'tight loop': [onAllCpus, repeats('lock', 'unlock')],
+    '#': [threadsOfColumn, repeats('lock', 'unlock')],
     // protected-data.isolated.test.ts counts the lines that this loop updates.
-    '16 cache lines protected': [onAllCpus, sets({ dataLines: 16, outsideNs: 200 })],
+    '16 cache lines, 200 ns outside': [onAllCpus, sets({ dataLines: 16, outsideNs: 200 })],
     'mostly think time': [onAllCpus, repeats('lock', 200, 'unlock', 1000 * (CPUS - 1))],
     'held for 20 µs': [onAllCpus, repeats('lock', 20_000, 'unlock')],
     oversubscription: [sharesCpus, repeats('lock', 'unlock')],
@@ -353,8 +350,8 @@ export const MEANINGS: Record<string, Record<string, readonly Check[]>> = {
     '#': [threadsOfColumn],
   },
   speedup: {
-    'Speedup by workload': [onAllCpus],
-    'uneven work (Mandelbrot)': [unevenRows],
+    '#': [threadsOfColumn, unevenRows],
+    'Equal units of work': [onAllCpus],
     '10 ns units': [unitsOf(10)],
     '100 ns units': [unitsOf(100)],
     '1 µs units': [unitsOf(1000)],

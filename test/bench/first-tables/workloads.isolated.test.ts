@@ -37,25 +37,26 @@ Object.assign(mocked, recorder);
 
 const labs = await findLabs();
 
-function firstTable(lab: LabSpec): { grid: Grid; cells: readonly PlannedCell[] } {
+/** The table of workloads follows a curve. */
+function firstTables(lab: LabSpec): { grids: Grid[]; cells: readonly PlannedCell[] } {
   const invented = invent(lab, MACHINE);
   const pairNs = (a: number, b: number): number => (a >> 1 === b >> 1 ? 50 : 200);
   const found = new Findings(
     recordOf(invented, () => ({ ns: 1000, pairNs })),
     subjects,
   );
-  const [grid] = lab.overview!.tables.values().flatMap((table) => gridsOf(found, [table]));
-  return { grid, cells: invented.plan.cells };
+  const [first, second] = lab.overview!.tables.values().flatMap((table) => gridsOf(found, [table]));
+  return { grids: first.spec.curve ? [first, second] : [first], cells: invented.plan.cells };
 }
 
 test.for([...labs.keys()])('%s', async (name) => {
   const meanings = MEANINGS[name];
   expect(meanings, 'Add the lab to meanings.ts').toBeDefined();
   const keyOf = (text: string): string => (text in meanings ? text : text.replace(/^\d+/, '#'));
-  const { grid, cells } = firstTable(labs.get(name)!);
+  const { grids, cells } = firstTables(labs.get(name)!);
   const unused = new Set(Object.keys(meanings));
 
-  for (const { name: row, entries } of grid.rows)
+  for (const { grid, name: row, entries } of grids.flatMap((grid) => grid.rows.map((row) => ({ grid, ...row }))))
     for (const [at, entry] of entries.entries()) {
       if (entry === undefined) continue;
       const cell = cells.find(({ id }) => id === entry.row.cell.id)!;
@@ -79,7 +80,7 @@ test.for([...labs.keys()])('%s', async (name) => {
 });
 
 test('each row of latency has the pairs of its distance', () => {
-  const { rows } = firstTable(labs.get('latency')!).grid;
+  const [{ rows }] = firstTables(labs.get('latency')!).grids;
   const times = rows.map(({ name, entries }) => [name, entries[0]?.figure?.estimate]);
   expect(Object.fromEntries(times)).toEqual({ 'same L3': 50, 'other package': 200 });
 });

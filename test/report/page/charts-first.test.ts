@@ -24,7 +24,7 @@ test('a section says what the threads do, shows its chart, gives its finding wit
   const text = `${findingText(finding)} ${finding.cause}`;
   const [before, after] = shown.split(/<figure.*<\/figure>/s).map((part) => part.replaceAll(/<.*?>/g, '').trim());
   expect([before, after]).toEqual([setup, `${text} (${findingInterval(finding, record)})`]);
-  expect(sentencesOf(text)).toHaveLength(2);
+  expect(sentencesOf(text)).toHaveLength(3);
   expect(folded).toContain(law);
 });
 

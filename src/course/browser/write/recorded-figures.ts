@@ -6,7 +6,7 @@
 import { type Html, html } from '../../../io/html/html.ts';
 import { ContractError, discover } from '../../../kernel/registry.ts';
 import { Findings } from '../../../lab/conclude/findings.ts';
-import { gridsOf, tableOf } from '../../../lab/conclude/overview-tables.ts';
+import { gridsOf, ownTableOf } from '../../../lab/conclude/overview-tables.ts';
 import { findLab } from '../../../lab/find.ts';
 import { withOwn } from '../../../lab/plan/own-registry.ts';
 import type { ChartSpec } from '../../../report/charts/view.ts';
@@ -102,7 +102,7 @@ async function tableFigure(record: LabResult, id: string, { heading }: Slot): Pr
   const findings = await findingsIn(record);
   const grid = gridsOf(findings, overview?.tables ?? []).find(({ spec }) => spec.id === id);
   if (grid === undefined) return null;
-  const table = tableOf(findings, grid);
+  const table = ownTableOf(findings, grid);
   const { title, heads, rows } = table;
   const twin = renderTwin(`${heading}, ${title}`, {
     head: ['', ...heads.map((head) => head || 'value')],

@@ -1,0 +1,60 @@
+/** What the lab says about its curve. */
+import {
+  curvesOf,
+  onsetOf,
+  rangeText,
+  type Step,
+  stepFinding,
+  wholeSteps,
+} from '../../src/lab/conclude/curve-steps.ts';
+import { type BarrierSpec, clearGain, type Findings, type QuestionSpec, shortTimes } from '../../src/lab.ts';
+import { MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
+import { CURVE } from './tables.ts';
+
+/** Contrasts the central barrier with the spinning barrier that is fastest with the most threads. */
+export const CURVE_FINDING: QuestionSpec = stepFinding(
+  CURVE,
+  (found) => {
+    const steps = stepsIn(found);
+    return steps.find(({ to }) => to.cell.subject === 'central') ?? steps.at(0);
+  },
+  (central, found) => {
+    const [rival] = stepsIn(found)
+      .filter(({ curve, to }) => curve.name !== central.curve.name && barrierOf(found, to).waiting === 'spin')
+      .sort((a, b) => Number(a.to.perOpNs) - Number(b.to.perOpNs));
+    const opening = `${rangeText(central)}, the time per phase ${growthText(central)} with ${central.curve.name}`;
+    if (rival === undefined) return { sentence: opening };
+
+    const scalesBetter = rival.speedup.estimate > MAX_TIE_RATIO * central.speedup.estimate;
+    const growth = scalesBetter ? `but ${growthText(rival, 'only ')}` : `and ${growthText(rival)}`;
+    const winsAt = (at: number): boolean =>
+      (clearGain(found, rival.curve.points[at], central.curve.points[at])?.estimate ?? 1) > MAX_TIE_RATIO;
+    const threads = onsetOf(rival.curve, winsAt);
+    const isExplained = scalesBetter && threads !== undefined && central.to.cell.subject === 'central';
+    return {
+      sentence: `${opening}, ${growth} with ${rival.curve.name}`,
+      remarks: [
+        threads === undefined
+          ? undefined
+          : `With ${threads} or more threads, ${rival.curve.name} is the faster of the two`,
+      ],
+      furtherFigures: [rival.speedup],
+      cause: isExplained
+        ? `The threads of central take turns at one counter, while those of ${rival.curve.name} send their signals in parallel.`
+        : undefined,
+    };
+  },
+);
+
+function stepsIn(found: Findings): Step[] {
+  return wholeSteps(found, curvesOf(found, CURVE));
+}
+
+function barrierOf(found: Findings, row: Step['to']): BarrierSpec {
+  return found.subject(row) as BarrierSpec;
+}
+
+function growthText({ speedup: { estimate } }: Step, only: string = ''): string {
+  if (estimate > MAX_TIE_RATIO) return `falls ${shortTimes(estimate)}`;
+  return estimate < 1 / MAX_TIE_RATIO ? `grows ${only}${shortTimes(1 / estimate)}` : 'hardly changes';
+}

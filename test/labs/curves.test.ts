@@ -1,0 +1,122 @@
+/** The curves with which the labs on locks, counters, barriers and speedup open, from invented times. */
+import { describe, expect, test } from 'vitest';
+import { findLabs } from '../../src/lab/find.ts';
+import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
+import { concludedFrom, plannedFor, sentences } from '../lab/invented-experiments.ts';
+import { invent, withFigures } from './invented-runs.ts';
+import { type InventedMachine, inventedScreen, type Timing } from './invented-screens.ts';
+
+const labs = await findLabs();
+const LAPTOP = { shape: { coresPerL3: 8, threadsPerCore: 2 } };
+const SERVER = { shape: { packages: 2, coresPerL3: 22, threadsPerCore: 2 } };
+
+function findingsOn(lab: string, machine: InventedMachine, timing: Timing) {
+  return screenFindings(inventedScreen(lab, machine, timing).record.overview);
+}
+
+describe.for([
+  { lab: 'locks', quantity: 'throughput', rows: 9, maxCases: [122, 134] },
+  { lab: 'counters', quantity: 'throughput', rows: 8, maxCases: [88, 88] },
+  { lab: 'barriers', quantity: 'time', rows: 7, maxCases: [74, 74] },
+  { lab: 'speedup', quantity: 'speedup', rows: 4, maxCases: [118, 113] },
+])('$lab', ({ lab, quantity, rows, maxCases }) => {
+  test.for(['quick', 'default'] as const)('a %s run on 16 CPUs opens with whole curves', (effort) => {
+    const { tables, record } = inventedScreen(lab, { ...LAPTOP, choice: { effort } }, () => 500_000);
+    const [curve, next] = tables;
+    const points = curve.columns.flatMap(({ threads, boundary }) => (threads ? [[threads, boundary]] : []));
+    expect(curve.curve?.quantity).toBe(quantity);
+    expect(points.slice(-4)).toEqual([
+      [2, undefined],
+      [4, undefined],
+      [8, 'all cores'],
+      [16, 'all CPUs'],
+    ]);
+    expect(curve.rows.flatMap(({ figures }) => figures.slice(0, points.length))).not.toContain(null);
+    expect(record.overview.findings[0].table).toBe(0);
+    if (effort === 'default')
+      expect([curve.rows.length, next.title]).toEqual([rows, expect.stringMatching(/with 16 threads$/)]);
+  });
+
+  test('two CPUs have no curve', () => {
+    const { tables } = inventedScreen(lab, { shape: {}, choice: { effort: 'quick' } }, () => 500_000);
+    expect(tables.filter(({ curve }) => curve)).toEqual([]);
+  });
+
+  test('the curve adds no cases to a default run on 16 or 88 CPUs', () => {
+    for (const [at, { shape }] of [LAPTOP, SERVER].entries())
+      expect(invent(labs.get(lab)!, shape).plan.cells.length).toBeLessThanOrEqual(maxCases[at]);
+  });
+});
+
+describe('the first finding of the lock lab', () => {
+  const machine = { ...LAPTOP, sections: ['threads'] };
+  const timing: Timing = (name, { threads }) => {
+    if (name === 'tas') return 10 * threads;
+    return name === 'ticket' && threads === 16 ? 100 : 50;
+  };
+
+  test('says which locks lose throughput, and from how many threads on', () => {
+    const [finding] = findingsOn('locks', machine, timing);
+    expect(finding.figure.estimate).toBeCloseTo(1 / 8);
+    expect(findingText(finding)).toMatch(
+      /^From 2 to 16 threads, tas loses 8[78] %.* at 4 threads for tas, and at 16 for ticket\./,
+    );
+  });
+
+  test('gives the price of a lock that keeps its throughput by not changing hands', () => {
+    const { record } = inventedScreen('locks', machine, timing, (run) =>
+      withFigures(run, ({ subject }) => ({ changedHands: subject === 'futex' ? 0.002 : 0.9 })),
+    );
+    expect(record.headline).toMatch(/but futex changes hands in only 0\.2 %/);
+  });
+
+  test('does not say that a noisy lock keeps its throughput', () => {
+    const noisy = { ns: 50, noise: (block: number) => (block % 2 ? 3 : 1 / 3) };
+    const [finding] = findingsOn('locks', machine, (name, { threads }) =>
+      name === 'futex' && threads === 16 ? noisy : 50,
+    );
+    expect(findingText(finding)).toMatch(/no strategy clearly loses.* ticket/);
+    expect(findingText(finding)).not.toContain('futex');
+  });
+});
+
+describe('a boundary', () => {
+  const machine = { ...SERVER, sections: ['threads'] };
+  const aboutSockets = (timing: Timing) =>
+    findingsOn('locks', machine, timing)
+      .map(findingText)
+      .filter((text) => text.includes('socket'));
+
+  test('gets a finding if a curve bends there', () => {
+    expect(aboutSockets((name, _, span) => (name === 'mcs' && span('package') > 1 ? 200 : 50))).toEqual([
+      'From 22 to 44 threads, which adds another socket, mcs loses 75 % of its throughput.',
+    ]);
+  });
+
+  test('gets none from a curve that falls at the same rate throughout', () => {
+    expect(aboutSockets((_, { threads }) => 10 * threads)).toEqual([]);
+  });
+});
+
+test('the barrier lab says from how many threads on the rounds beat the counter', () => {
+  const [finding] = findingsOn('barriers', { ...LAPTOP, sections: ['scaling'] }, (name, { threads }) =>
+    name === 'dissemination' ? 100 * Math.log2(threads) : 50 * threads,
+  );
+  expect(findingText(finding)).toMatch(/8\.0x with central.* 4\.0x with dissemination\. With 8 or more threads/);
+});
+
+test('the barrier lab subtracts the work of a phase, and gives a bound within its error', () => {
+  const { tables } = inventedScreen('barriers', { shape: {} }, (name, { params, threads, scenario }) => {
+    const workNs = params.workNs * (scenario.spec.name === 'uneven' ? 4 / 3 : threads / 2);
+    return workNs + (name === 'central' ? 500 : 30_000);
+  });
+  const valuesOf = (name: string) => tables[0].rows.find((row) => row.name === name)?.values;
+  expect(valuesOf('parking')?.slice(0, 5)).toEqual(Array(5).fill('30 µs'));
+  expect(valuesOf('central')).toEqual(['500 ns', '510 ns', '< 5.0 µs', '< 6.7 µs', '500 ns', '< 20 µs']);
+});
+
+test('a loop that team() divides is described by the threads of the team', async () => {
+  const planned = await plannedFor('speedup --quick --section loops --param loopNs=10ms'.split(' '));
+  const record = concludedFrom(planned, (name) => (name === 'plain-loop' ? 1e7 : 5e6));
+  expect([...record.overview.tables[0].heads, ...sentences(record)].join()).not.toContain('1 thread');
+});
