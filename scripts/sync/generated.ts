@@ -20,6 +20,7 @@ import { jsonSchemas } from './json-schemas.ts';
 import { renderRingExcerpt, renderScreen } from './lab-screen.ts';
 import { lessonFiles } from './lessons/lessons.ts';
 import { renderLockCosts, renderLockCostsExcerpt } from './lock-costs.ts';
+import { lockCurvePicture } from './lock-curve.ts';
 import { renderMachineComparison } from './machine-comparison.ts';
 import { medianRun, readHeadlineRuns } from './median-run.ts';
 import { renderModelErrors } from './model-errors.ts';
@@ -70,6 +71,7 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
     withBlocks('docs/reference/cli.md', await cliBlocks(COMMANDS)),
     withBlocks('docs/reference/api.md', apiBlocks(await readDeclarations())),
     ...jsonSchemas().map(([name, text]) => whole(`docs/reference/schemas/${name}`, text)),
+    whole('docs/images/lock-curve.svg', await lockCurvePicture()),
     ...pictures.map(([name, text]) => whole(`docs/images/${name}`, text)),
     ...(await lessonFiles(gallery)).map(([path, text]) => whole(`labs/lessons/${path}`, text)),
     ...(await handoutFiles(registry)).map(([path, text]) => whole(path, text)),
