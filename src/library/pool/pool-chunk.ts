@@ -10,7 +10,7 @@ import type { Notes } from '../values/notes.ts';
 import { classOf, fromPortable, type NumericArray } from './pool-arrays.ts';
 import { pack } from './pool-errors.ts';
 import { type Chunk, type Failure, IS_WRITING, ITEM, type Results, type Target } from './pool-messages.ts';
-import { type Parcel, Posted, parcelOf } from './pool-values.ts';
+import { Posted } from './pool-values.ts';
 import { takeTransfer } from './transfer.ts';
 
 type Call = (item: unknown, index: number) => unknown;
@@ -21,7 +21,6 @@ const MIN_MOVED_BYTES = 2 ** 14;
 
 export class ChunkRun {
   readonly #chunk: Chunk;
-  readonly #target: Target;
   readonly #status: Words;
   readonly #items: ArrayLike<unknown>;
   readonly #into: NumericArray | undefined;
@@ -38,7 +37,6 @@ export class ChunkRun {
   #start = 0;
 
   constructor(target: Target, chunk: Chunk, status: Words) {
-    this.#target = target;
     this.#chunk = chunk;
     this.#status = status;
     this.#items = Array.isArray(chunk.items) ? chunk.items : fromPortable(chunk.items);
@@ -50,15 +48,15 @@ export class ChunkRun {
   }
 
   /** Rejects with what an item throws. */
-  async results(call: Call): Promise<Parcel> {
+  async results(call: Call): Promise<Posted> {
     const began = performance.now();
     // Ends with the chunk: each round adds a result at least.
     do {
       for (let pending = this.#callNext(call); pending; pending = this.#callNext(call)) this.#add(await pending);
     } while (this.#writeBlock() && this.#done < this.#items.length);
-    const reply: Results = { count: this.#done, elapsedMs: performance.now() - began };
-    if (this.#into) return parcelOf(reply, this.#target);
-    return new Posted({ ...reply, results: this.#results } satisfies Results, [...this.#transfer], this.#notes);
+    const elapsedMs = performance.now() - began;
+    const reply: Results = { count: this.#done, results: this.#into ? undefined : this.#results, elapsedMs };
+    return new Posted(reply, [...this.#transfer], this.#notes);
   }
 
   /** Stops the map in all threads now, as the pool may be busy for a long time before it reads the reply. */

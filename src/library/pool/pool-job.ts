@@ -12,9 +12,9 @@ import { CHUNK, type Chunk, FAILED, type Failure, type Results, type Target, typ
 import { Posted, Unpacked } from './pool-values.ts';
 
 /** A chunk's length, by the time that the last items took. The shortest takes longer than a message. */
-const [SHORTEST_MS, LONGEST_MS] = [0.25, 5];
+const [SHORTEST_MS, LONGEST_MS] = [0.5, 5];
 /** Between the two, a chunk is this part of a thread's share of what is left, as later items may take longer. */
-const PARTS = 8;
+const PARTS = 4;
 
 export interface MapOptions {
   /**

@@ -110,8 +110,8 @@ export interface Chunk {
 export interface Results {
   /** Fewer than the chunk's items if the map was stopped. */
   readonly count: number;
-  /** Absent if the map has `into`. */
-  readonly results?: unknown[];
+  /** Undefined if the map has `into`. */
+  readonly results: unknown[] | undefined;
   readonly elapsedMs: number;
 }
 

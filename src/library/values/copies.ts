@@ -1,15 +1,17 @@
 /** The objects that a walk has met, with their copies. */
 
-/** Up to this many objects are searched one by one, which is faster than hashing them. */
-const MAX_SEARCHED = 16;
+/** Searching this many objects one by one is faster than hashing them, unless the walk needs a Map anyway. */
+const MAX_SEARCHED = 256;
+const MAX_SEARCHED_BESIDE_MAP = 16;
 /** V8 limits a Map to twice this size. */
 const MAX_MAP_SIZE = 2 ** 23;
 /** If more objects than this occur twice, they may form a long chain. */
 const MAX_COMMON = 8;
 
 export class Copies {
-  /** The first objects and their copies, in turn. */
-  readonly #first: object[] = [];
+  /** The latest objects and their copies, which are not in the Maps. */
+  readonly #recent: object[] = [];
+  readonly #recentCopies: object[] = [];
   #maps: Map<object, object>[] | undefined;
   #common: Set<object> | undefined;
   readonly #known: Copies | undefined;
@@ -32,34 +34,35 @@ export class Copies {
 
   /** Returns the copy. */
   add<T extends object>(object: object, copy: T): T {
-    if (this.#maps) {
-      if (this.#maps[0].size === MAX_MAP_SIZE) this.#maps.unshift(new Map());
-      this.#maps[0].set(object, copy);
-    } else if (this.#first.push(object, copy) > 2 * MAX_SEARCHED) this.#maps = [new Map(this.entries())];
+    this.#recent.push(object);
+    if (this.#recentCopies.push(copy) > (this.#maps ? MAX_SEARCHED_BESIDE_MAP : MAX_SEARCHED)) this.keepRecent();
     return copy;
+  }
+
+  keepRecent(): void {
+    this.#maps ??= [new Map()];
+    if (this.#maps[this.#maps.length - 1].size >= MAX_MAP_SIZE) this.#maps.push(new Map());
+    const map = this.#maps[this.#maps.length - 1];
+    for (let at = 0; at < this.#recent.length; at++) map.set(this.#recent[at], this.#recentCopies[at]);
+    this.forgetRecent();
+  }
+
+  /** Setting the length to 0 would free the arrays, and allocating them again takes longer than a small item. */
+  forgetRecent(): void {
+    while (this.#recent.pop()) this.#recentCopies.pop();
   }
 
   /** In the order in which the walk has met them. */
   copies(): object[] {
-    if (!this.#maps) return this.#first.filter((_, at) => at % 2 === 1);
-    return this.#maps.toReversed().flatMap((map) => [...map.values()]);
-  }
-
-  entries(): [object: object, copy: object][] {
-    if (this.#maps) return this.#maps.toReversed().flatMap((map) => [...map]);
-    const entries: [object, object][] = [];
-    for (let at = 0; at < this.#first.length; at += 2) entries.push([this.#first[at], this.#first[at + 1]]);
-    return entries;
+    return [...(this.#maps ?? []).flatMap((map) => [...map.values()]), ...this.#recentCopies];
   }
 
   #lookUp(object: object): object | undefined {
-    const [first, maps] = [this.#first, this.#maps];
-    if (!maps) {
-      for (let at = 0; at < first.length; at += 2) if (first[at] === object) return first[at + 1];
-      return undefined;
-    }
+    const at = this.#recent.indexOf(object);
+    if (at >= 0) return this.#recentCopies[at];
+    const maps = this.#maps;
     let copy: object | undefined;
-    for (let at = 0; at < maps.length && !copy; at++) copy = maps[at].get(object);
+    for (let at = 0; maps && at < maps.length && !copy; at++) copy = maps[at].get(object);
     return copy;
   }
 }

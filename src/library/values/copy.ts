@@ -13,18 +13,22 @@ import { Copies } from './copies.ts';
 import { createDate, readTime } from './dates.ts';
 import { isError, takeErrorApart } from './errors.ts';
 import { type Collection, type Fields, fillCollection, type Key, type Notes, type Packed } from './notes.ts';
-import { copyByKeys, isHandle, isJsonPrimitive, isOrdinaryInstance, isPlainObject, isSimpleArray } from './parts.ts';
+import { copyByKeys, isHandle, isJsonPrimitive, isOrdinary, isPlainObject, isSimpleArray } from './parts.ts';
 import { isCloneableView, uncloneableView } from './views.ts';
 
 /** The walk recurses up to this depth. V8's serializers recurse without a limit, so a deeper value is flattened for them. */
 const MAX_DEPTH = 200;
-/** An item of a list with no more fields, all of them primitive, is copied again faster than it is remembered. */
-const MAX_FLAT_FIELDS = 16;
+/**
+ * An item of a list with no more fields is copied again faster than it is remembered. One in so many is remembered all the
+ * same, so that an object that many items refer to is soon found.
+ */
+const MAX_SMALL_FIELDS = 32;
+const REMEMBERED_EVERY = 17;
 
 export interface Rules extends BufferRules {
   /** Whether Buffers arrive as Buffers. Otherwise they arrive as Uint8Arrays. */
   readonly keepsBuffers?: boolean;
-  /** Whether the elements of the value are independent, so that a small one may be copied each time that it occurs. */
+  /** Whether the value is the library's own list of items. A small part that they share may be copied more than once. */
   readonly isList?: boolean;
   /** Whether the value was thrown. It is then treated as a field of an error. */
   readonly isThrown?: boolean;
@@ -68,6 +72,7 @@ export class Copy implements Packed {
     const copy = new Copy(rules, notes);
     const root = [value];
     if (rules.isThrown) copy.#optionalSlots = [[root as never, 0, 0]];
+    else if (rules.isList) root[0] = copy.#copyItems(value as unknown[]);
     else root[0] = copy.#copy(value, root as never, 0, 0);
     copy.#finish();
     if (!(0 in root)) throw new TypeError('The thrown value cannot be cloned.');
@@ -103,6 +108,21 @@ export class Copy implements Packed {
       for (const [collection, entries] of this.#collections) fillCollection(collection, entries);
   }
 
+  /** It replaces the items by their copies, in place. */
+  #copyItems(items: unknown[]): unknown[] {
+    // The loop would make V8 box the numbers.
+    if (items.findIndex(isNoNumber) < 0) return items;
+    for (let at = 0; at < items.length; at++) {
+      const sizeBefore = this.size;
+      items[at] = this.#copy(items[at], items as never, at, 0);
+      // The fields of errors are copied last, and may refer to the rest of their items.
+      const isSmall = this.size - sizeBefore <= MAX_SMALL_FIELDS && !this.#optionalSlots;
+      if (isSmall && at % REMEMBERED_EVERY !== 0) this.objects.forgetRecent();
+      else this.objects.keepRecent();
+    }
+    return items;
+  }
+
   #copy(part: unknown, holder: Fields, key: Key, depth: number): unknown {
     if (typeof part !== 'object' || part === null) return this.#notePrimitive(part, key);
     const known = this.objects.find(part);
@@ -113,7 +133,8 @@ export class Copy implements Packed {
     // A channel reads through a proxy, as JSON does.
     if (!this.#rules.refuse && types.isProxy(part)) return cloneValue(part);
     if (Array.isArray(part)) return this.#copyArray(part, depth + 1);
-    return isPlainObject(part)
+    // This is several times as fast as asking for the prototype. The plain objects that it misses only take longer.
+    return part.constructor === Object
       ? this.#copyFields(part, key, depth + 1)
       : this.#copyInstance(part, holder, key, depth + 1);
   }
@@ -148,9 +169,7 @@ export class Copy implements Packed {
       count++;
     }
     this.size += count;
-    const isSmallItem = depth === 2 && count <= MAX_FLAT_FIELDS && this.#rules.isList;
-    if (!isSmallItem) this.objects.add(object, copy);
-    return copy;
+    return this.objects.add(object, copy);
   }
 
   /** Replaces the fields of a shallow copy by their copies, except the first `skipped`. */
@@ -201,16 +220,19 @@ export class Copy implements Packed {
   }
 
   #copyInstance(object: object, holder: Fields, key: Key, depth: number): object {
-    if (isOrdinaryInstance(object) && !this.#rules.transfer?.includes(object))
-      return this.#copyFields(object, key, depth);
+    const isJson = this.isJson;
     this.isJson = false;
-    if (isBinary(object)) return this.#noteBinary(object, holder, key);
     if (types.isDate(object)) return this.objects.add(object, createDate(readTime(object)));
+    if (isBinary(object)) return this.#noteBinary(object, holder, key);
     if (types.isMap(object)) return this.#copyCollection(object, new Map(), depth);
     if (types.isSet(object)) return this.#copyCollection(object, new Set(), depth);
     if (isError(object)) return this.#copyError(object);
     if (isHandle(object)) return this.#borrowHandle(object, key);
     if (this.#rules.transfer?.includes(object)) return object;
+    if (isOrdinary(object)) {
+      this.isJson = isJson;
+      return this.#copyFields(object, key, depth);
+    }
     if (types.isRegExp(object)) return this.objects.add(object, new RegExp(object));
     if (types.isBoxedPrimitive(object) && !types.isSymbolObject(object)) return object; // Its value cannot change.
     return this.#copyOpaque(object, key);
@@ -327,8 +349,7 @@ export class Copy implements Packed {
     this.notes ??= {};
     this.notes.links ??= [];
     this.notes.collections = (this.notes.collections ?? []).concat(this.#collections ?? []);
-    for (const [original, copy] of this.objects.entries()) {
-      if (copy === original) continue;
+    for (const copy of this.objects.copies()) {
       for (const [key, field] of Object.entries(copy)) {
         if (typeof field !== 'object' || field === null) continue;
         this.notes.links.push([copy as Fields, key, field]);

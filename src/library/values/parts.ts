@@ -12,21 +12,18 @@ export function isJsonPrimitive(value: unknown): boolean {
   return typeof value === 'string' || typeof value === 'boolean' || value === null;
 }
 
-/** Reading `constructor` is several times as fast as asking for the prototype, which the objects of other realms need. */
+/** It may be of another realm. */
 export function isPlainObject(object: object): boolean {
-  if (object.constructor === Object) return true;
   const prototype = Object.getPrototypeOf(object);
   return (prototype === null || Object.getPrototypeOf(prototype) === null) && typeName(object) === 'Object';
 }
 
-/** Whether it is an instance of one of the program's classes, whose clone has its fields and nothing else. */
-export function isOrdinaryInstance(object: object): boolean {
-  if (ArrayBuffer.isView(object) || object instanceof Error || object instanceof Map || object instanceof Set)
-    return false;
+/** Whether it is a plain object or an instance of one of the program's classes, whose clone has its fields and nothing else. */
+export function isOrdinary(object: object): boolean {
   // The platform's objects have the name of a global class, no fields, or `constructor` as a field.
-  const type = typeName(object);
-  if ((type !== 'Object' && type in globalThis) || Object.hasOwn(object, 'constructor')) return false;
-  return Object.keys(object).length > 0 && !isHandle(object);
+  const hasTag = Object.prototype.toString.call(object) !== '[object Object]';
+  if (hasTag && typeName(object) in globalThis) return false;
+  return (Object.keys(object).length > 0 && !Object.hasOwn(object, 'constructor')) || isPlainObject(object);
 }
 
 /** Whether it is a shared object, opened or not. Importing its class would slow down the start of every thread. */
