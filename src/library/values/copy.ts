@@ -13,7 +13,7 @@ import { Copies } from './copies.ts';
 import { createDate, readTime } from './dates.ts';
 import { isError, takeErrorApart } from './errors.ts';
 import { type Collection, type Fields, fillCollection, type Key, type Notes, type Packed } from './notes.ts';
-import { copyByKeys, isHandle, isJsonPrimitive, isOrdinary, isPlainObject, isSimpleArray } from './parts.ts';
+import { copyByKeys, isDense, isHandle, isJsonPrimitive, isOrdinary, isPlainObject, isSimpleArray } from './parts.ts';
 import { isCloneableView, uncloneableView } from './views.ts';
 
 /** The walk recurses up to this depth. V8's serializers recurse without a limit, so a deeper value is flattened for them. */
@@ -190,20 +190,25 @@ export class Copy implements Packed {
   }
 
   #copyArray(array: unknown[], depth: number): unknown[] {
-    if (!isSimpleArray(array)) {
-      const copy = this.objects.add(array, copyByKeys(array));
-      this.isJson = false;
-      this.#fillFields(copy as never, 0, depth);
-      return copy;
-    }
-    const copy = array.slice();
+    if (!isSimpleArray(array)) return this.#copyByKeys(array, array, depth);
+    const elements = array.slice();
     // The loop over the elements would make V8 box the numbers, which matters unless the copy becomes bytes at once.
-    if (this.#rules.refuse || copy.findIndex(isNoNumber) >= 0) {
-      this.#fillElements(this.objects.add(array, copy), depth);
-      return copy;
+    if (!this.#rules.refuse && elements.findIndex(isNoNumber) < 0) {
+      this.size += elements.length;
+      return this.objects.add(array, this.#rules.adoptNumbers?.(elements as number[]) ?? elements);
     }
-    this.size += copy.length;
-    return this.objects.add(array, this.#rules.adoptNumbers?.(copy as number[]) ?? copy);
+    if (elements.includes(undefined) && !isDense(elements)) return this.#copyByKeys(array, elements, depth);
+    // V8 knows that this array has no holes, and so serializes it several times as fast.
+    const copy = [...elements];
+    this.#fillElements(this.objects.add(array, copy), depth);
+    return copy;
+  }
+
+  #copyByKeys(array: unknown[], elements: unknown[], depth: number): unknown[] {
+    const copy = this.objects.add(array, copyByKeys(elements));
+    this.isJson = false;
+    this.#fillFields(copy as never, 0, depth);
+    return copy;
   }
 
   #fillElements(copy: unknown[], depth: number): void {

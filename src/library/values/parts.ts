@@ -43,7 +43,8 @@ export function isSimpleArray(array: readonly unknown[]): boolean {
   const { length } = array;
   if (array.constructor !== Array) return false;
   if (length <= MAX_LISTED_LENGTH) return isDense(array);
-  const mayBeSparse = !(length >>> 1 in array && length >>> 2 in array);
+  // With `in`, V8 would convert the caller's array to the most general kind that this line has seen.
+  const mayBeSparse = !(Object.hasOwn(array, length >>> 1) && Object.hasOwn(array, length >>> 2));
   return !mayBeSparse && !hasNamedProperties(array, length);
 }
 

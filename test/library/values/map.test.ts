@@ -93,6 +93,19 @@ test('views that overlap in a result still do, each with the alignment of its el
   expect([bytes.buffer === words.buffer, bytes.buffer.byteLength, apart.buffer.byteLength]).toEqual([true, 12, 1]);
 });
 
+test('a resizable buffer stays so in an item and in a result', async () => {
+  const item = new Uint8Array(new ArrayBuffer(8, { maxByteLength: 16 }));
+  const [result] = await workers.map<Uint8Array<ArrayBuffer>>([item], moduleOf('(item) => item'));
+  result.buffer.resize(12);
+  expect([result.length, item.length]).toEqual([12, 8]);
+});
+
+test('small objects that items refer to in turn are soon copied no more', () => {
+  const categories = listOf(10, (id) => ({ id }));
+  const copies = copiesOf(listOf(10_000, (id) => ({ options: categories[id % 10] })));
+  expect(new Set(copies.map(({ options }) => options)).size).toBeLessThan(200);
+});
+
 const CLASSES = [Uint8Array, Int32Array, Float32Array, Float64Array];
 
 test.for(CLASSES)('a map reads a %o at the call, and fills an array of any class', async (Items) => {

@@ -1,4 +1,5 @@
 /** Through every transport, a value arrives as its structured clone, as it was at the call. */
+import { types } from 'node:util';
 import fc from 'fast-check';
 import { afterAll, describe, expect, test } from 'vitest';
 import { channel, pool, team } from '../../../src/library/index.ts';
@@ -60,7 +61,7 @@ describe.for(Object.entries(ROUND_TRIPS))('%s', ([name, roundTrip]) => {
       const arrived = copy.byId.get(1)!;
       expect(arrived).toBeInstanceOf(AggregateError);
       expect([arrived.message, arrived.stack, Object.keys(arrived)]).toEqual(['all', error.stack, ['code', 'rows']]);
-      expect([arrived.cause === arrived, arrived.rows === copy.rows, Error.isError(arrived)]).toEqual([
+      expect([arrived.cause === arrived, arrived.rows === copy.rows, types.isNativeError(arrived)]).toEqual([
         true,
         true,
         true,
@@ -68,6 +69,18 @@ describe.for(Object.entries(ROUND_TRIPS))('%s', ([name, roundTrip]) => {
       expect(arrived.errors[0]).toBeInstanceOf(DOMException);
       expect(arrived.errors[0]).toMatchObject({ name: 'TimeoutError', message: 'late', code: 23 });
     }
+  });
+
+  test('an error loses a whole instance of which a part cannot be copied, and keeps its other references', async () => {
+    class Socket {
+      options = { host: 'db', onError() {} };
+    }
+    const socket = new Socket();
+    const limit = Error.stackTraceLimit;
+    const errors = ['A', 'B'].map((code) => Object.assign(new Error('failed'), { socket, code }));
+    for (const copy of (await roundTrip(errors)) as Error[][])
+      expect(copy.map((error) => ({ ...error }))).toEqual([{ code: 'A' }, { code: 'B' }]);
+    expect([Error.stackTraceLimit, typeof limit]).toEqual([limit, 'number']);
   });
 
   test('a function is an error, also in an object that an error refers to as well', async () => {
