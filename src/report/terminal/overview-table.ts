@@ -1,4 +1,4 @@
-/** A table of a lab's one screen. Where it is too wide, it loses its bars and its details, wraps its heads, and then continues in a second table. */
+/** A table of a lab's one screen. Where it is too wide, it loses its bars, wraps its heads, loses its details, and then continues in a second table. */
 
 import { styleText } from 'node:util';
 import { table, tableWidth } from '../../io/table.ts';
@@ -16,6 +16,7 @@ const MIN_NAME = 12;
 const MIN_WRAPPED_NAME = 24;
 const MAX_HEAD_LINES = 4;
 const SPACE_OUTSIDE_DURATION = / (?![nµm]s\b)/;
+const MAX_HEAD_LINES_FOR_DETAILS = 2;
 /** A title that is wider than the names by more than this gets a line of its own, so that the values stay near their names. */
 const MAX_TITLE_OVERHANG = 30;
 
@@ -94,11 +95,19 @@ function roomBesideValues(
   return columns - tableWidth([...heads, ...overview.rows.map(printedValues)]) - GAP.length;
 }
 
-/** Returns the heads on the fewest lines that leave room for the names, whole or wrapped, or on one line if no wrapping does. */
+/**
+ * Returns the heads on the fewest lines that leave room for the names: with their details, whole, or wrapped. They stay on one
+ * line if no wrapping does.
+ */
 function headLines(overview: ShownTable, columns: number): string[][] {
   const nameWidth = Math.max(MIN_NAME, maxWidth(namesOf(overview, 0)));
-  for (const wanted of [nameWidth, Math.min(nameWidth, MIN_WRAPPED_NAME)])
-    for (let count = 1; count <= MAX_HEAD_LINES; count++) {
+  const layouts = [
+    { wanted: Math.max(nameWidth, maxWidth(namesOf(overview, Infinity))), maxLines: MAX_HEAD_LINES_FOR_DETAILS },
+    { wanted: nameWidth, maxLines: MAX_HEAD_LINES },
+    { wanted: Math.min(nameWidth, MIN_WRAPPED_NAME), maxLines: MAX_HEAD_LINES },
+  ];
+  for (const { wanted, maxLines } of layouts)
+    for (let count = 1; count <= maxLines; count++) {
       const wrapped = overview.heads.map((head) => wrapHead(head, count));
       const lines = Array.from({ length: count }, (_, at) => wrapped.map((parts) => parts.at(at - count) ?? ''));
       if (roomBesideValues(overview, columns, lines) >= wanted) return lines;
