@@ -36,8 +36,6 @@ export const scaling: SectionSpec = sectionFor('ring', {
   workload: {
     over: UNDER_MUTEX,
     typical: { producers: 1, consumers: 1 },
-    // Other requests keep the section and the case ids of 0.4.0.
-    isPreferred: (typed) => !typed.has('seesAll') && (typed.get('consumers') ?? []).some((count) => count !== '1'),
   },
   takeaways: [{ figures, sentence }],
 });

@@ -81,9 +81,9 @@ test('how a queue scales', async () => {
 });
 
 test.for(['producers=3', 'producers=3,consumers=1', 'consumers=2,seesAll=0'])(
-  '--param %s measures the same section as in 0.4.0',
+  '--param %s measures the section about producers and consumers',
   async (values) => {
     const { plan } = await planned(`ringbuf --param ${values}`);
-    expect(plan.sections.map(({ spec }) => spec.id)).toEqual(['many-to-one-custom']);
+    expect(plan.sections.map(({ spec }) => spec.id)).toEqual(['scaling-custom']);
   },
 );
