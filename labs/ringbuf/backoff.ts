@@ -18,6 +18,7 @@ import {
   versus,
 } from '../../src/lab.ts';
 import { pauseNsOf } from '../../src/results/values/pause-time.ts';
+import { joinRemarks, remarkOnJavaScript } from './javascript.ts';
 import { USUAL_PAUSES } from './singles.ts';
 import { TEXTBOOK_RING } from './versus-lock.ts';
 
@@ -75,9 +76,14 @@ export function backoffFinding(table: TableSpec): FindingSpec {
       fits: ({ row }) => row.cell.params.pauses === AT_ONCE.pauses,
     },
     sentence: (ratio) => `With backoff, spsc-cached is ${ratio} as fast as when its threads retry at once`,
-    elsewhere: rankingAtOnce,
+    elsewhere: (found) => joinRemarks(gainInJavaScript(found), rankingAtOnce(found)),
     absent: () => 'With backoff, spsc-cached is not clearly faster than when its threads retry at once',
   };
+}
+
+function gainInJavaScript(found: Findings): string | undefined {
+  const cached = { section, subject: 'spsc-cached' };
+  return remarkOnJavaScript(found, { ...cached, params: USUAL }, { ...cached, params: AT_ONCE });
 }
 
 /** Says if the cached ring loses its lead without the backoff. */

@@ -50,7 +50,7 @@ const common = {
   baseline: () => false, // rings are compared at one number of producers
   views: ['curves'],
   x: 'producers',
-  // They take any ring that the user names, but --param keeps the sections of earlier versions.
+  // The section `scaling` serves --param first, because it also takes several consumers.
   workload: { over: FOR_MANY, isPreferred: (): boolean => false },
 } as const;
 
@@ -62,7 +62,7 @@ export const byProducers: SectionSpec = sectionFor('ring', {
   setup:
     'Each producer pushes integers into the same ring as fast as it can, and one consumer pops them, with a CPU for each thread.',
   law: 'a single producer owns the tail; several take turns with its cache line, so more of them move fewer items',
-  effort: 'default',
+  effort: 'thorough',
   subjects: (ring) => takesOne(ring) || takesMany(ring),
   sweep(context, ring) {
     const { threads, cpus, isBrief, effort } = context;
@@ -133,7 +133,7 @@ export const producersWithWork: SectionSpec = sectionFor('ring', {
   label: ({ producers }, { name }) => `${name}, ${counted(producers, 'producer')}`,
   x: 'workNs',
   views: ['curves'],
-  // Requests that name only one of its parameters keep their sections.
+  // The sections with one producer serve --param workNs first.
   workload: { over: FOR_MANY, isPreferred: () => false },
   takeaways: [crossoverOf({ section: 'producer-work', over: FOR_MANY })],
 });
@@ -179,6 +179,12 @@ export const PRODUCER_TABLE: TableSpec = {
   quantity: RATE,
   byThreads: true,
   countedBy: 'producers',
-  // With two CPUs, a second producer would be oversubscribed.
-  rows: ({ cpus }) => (cpus > 2 ? [{ subject: USUAL, name: 'ring({ producers })' }, { subject: LOCKED }] : []),
+  rows: (found) =>
+    hasProducerTable(found) ? [{ subject: USUAL, name: 'ring({ producers })' }, { subject: LOCKED }] : [],
 };
+
+/** With two CPUs, a second producer would be oversubscribed. A default run has the curve of `many-to-many` instead. */
+function hasProducerTable({ cpus, record }: Findings): boolean {
+  const ids = record.sections.map(({ id }) => id);
+  return cpus > 2 && (ids.includes('producers') || !ids.includes('many-to-many'));
+}

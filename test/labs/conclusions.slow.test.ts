@@ -75,7 +75,7 @@ test('a lock that is clearly faster is named, although the fastest one is too no
 });
 
 test('a curve that ends before the machine’s CPUs says so, and only many CPUs get the table of producers', () => {
-  const only = { sections: ['one-at-a-time', 'producers'] };
+  const only = { sections: ['one-at-a-time', 'producers'], addsThorough: true };
   const [small, large] = [MACHINES['two CPUs'], MACHINES['two sockets']].map(
     (machine) => inventedScreen('ringbuf', { ...machine, ...only }, () => 100).text,
   );

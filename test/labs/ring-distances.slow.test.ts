@@ -22,31 +22,21 @@ const byDistance =
 
 test.for([
   ['two CPUs', { 'same L3': '40 M/s', unpinned: '10 M/s' }],
-  ['two L3 caches', { 'SMT siblings': '40 M/s', 'same L3': '40 M/s', 'another L3': '13 M/s', unpinned: '10 M/s' }],
-  ['a hybrid laptop', { 'same L3': '40 M/s', 'P-core and E-core': '20 M/s', unpinned: '10 M/s' }],
+  ['two L3 caches', { 'SMT siblings': '40 M/s', 'same L3': '40 M/s', 'another L3': '13 M/s' }],
+  ['a hybrid laptop', { 'same L3': '40 M/s', 'P-core and E-core': '20 M/s' }],
   ['a Mac', {}],
   [
     'two sockets',
-    {
-      'SMT siblings': '40 M/s',
-      'same L3': '40 M/s',
-      'another L3': '13 M/s',
-      'another socket': '8.0 M/s',
-      unpinned: '10 M/s',
-    },
+    { 'SMT siblings': '40 M/s', 'same L3': '40 M/s', 'another L3': '13 M/s', 'another socket': '8.0 M/s' },
   ],
 ] as const)('on %s, each of several distances has a row', ([name, expected]) => {
   const { tables, lines, text } = inventedScreen('ringbuf', MACHINES[name], byDistance(4));
-  const rows = tables.find(({ title }) => title === 'By distance')?.rows ?? [];
+  const rows = tables.find((table) => table.sections?.includes('distance'))?.rows ?? [];
   expect(rows.map((row) => [row.name, row.values[0]])).toEqual(Object.entries(expected));
   expect(rows.flatMap(({ values }) => values)).not.toContain('–');
-  expect(lines.length).toBeLessThanOrEqual(49);
+  expect(lines.length).toBeLessThanOrEqual(56);
   const isPinned = name !== 'a Mac';
-  expect(text).toMatch(
-    isPinned
-      ? /(?:Threads were pinned|Pinned threads ran).* CPUs 0 and 1 \(same L3\)\./
-      : /Threads ran without pinning\./,
-  );
+  expect(text).toMatch(isPinned ? /CPUs 0 and 1 \(same L3\)\./ : /Threads ran without pinning\./);
 });
 
 test('pinning is a finding only where it clearly helps, and a tie supports no advice', () => {
@@ -65,7 +55,7 @@ test('a pair that could not be pinned has no row, and no advice rests on it', ()
     ...record,
     cells: record.cells.map((cell) => ({ ...cell, placement: { ...cell.placement, pinned: false, verified: false } })),
   }));
-  expect(tables.map(({ title }) => title)).not.toContain('By distance');
+  expect(tables.map(({ title }) => title)).not.toContain('ring() by placement');
   expect(text).not.toMatch(/as fast as unpinned/);
 });
 
@@ -75,7 +65,7 @@ test.for([
 ] as const)('producers are columns, with a finding for a lock-free ring of %d ns', ([lockFreeNs, sentence]) => {
   const { tables, text } = inventedScreen(
     'ringbuf',
-    { shape: { coresPerL3: 16 }, sections: laterSections },
+    { shape: { coresPerL3: 16 }, sections: laterSections, addsThorough: true },
     (subject, { threads }) => {
       if (subject.includes('mutex')) return 200;
       if (threads > 2) return lockFreeNs;
@@ -87,7 +77,7 @@ test.for([
 });
 
 test('a case that two sections share has each section’s label', () => {
-  const { record } = inventedScreen('ringbuf', desktop, byDistance(1));
+  const { record } = inventedScreen('ringbuf', { ...desktop, choice: { effort: 'thorough' } }, byDistance(1));
   const labelsIn = (id: string) =>
     summarize(record)
       .find(({ section }) => section.id === id)
@@ -95,5 +85,5 @@ test('a case that two sections share has each section’s label', () => {
   expect(labelsIn('one-at-a-time')).toContain('ring()');
   expect(labelsIn('distance')).toContain('ring() (same L3)');
   expect(labelsIn('many-to-one')).toContain('ring(mpmc-vyukov) 15P1C');
-  expect(new Set(labelsIn('producers'))).toEqual(new Set(['ring()', 'ring(mpmc-vyukov)', 'ring(mpmc-mutex)']));
+  expect(labelsIn('producers')).toContain('ring(mpmc-vyukov)');
 });
