@@ -44,7 +44,7 @@ export function replaceBuffers(
   const replacements = new Map<Binary, Binary>();
   const ownBuffers: ArrayBuffer[] = [];
   if (!isKept && !trims) return { replacements, ownBuffers };
-  for (const [buffer, parts] of groupByBuffer(binaries)) {
+  for (const [buffer, parts] of sortByBuffer(binaries)) {
     if (types.isSharedArrayBuffer(buffer) || transfer?.includes(buffer)) continue;
     const { byteLength } = buffer;
     for (const region of trims?.(buffer, parts) ? findRegions(parts) : [{ start: 0, end: byteLength, parts }]) {
@@ -60,7 +60,7 @@ export function replaceBuffers(
   return { replacements, ownBuffers };
 }
 
-function groupByBuffer(binaries: readonly Binary[]): Map<ArrayBuffer, Binary[]> {
+function sortByBuffer(binaries: readonly Binary[]): Map<ArrayBuffer, Binary[]> {
   const groups = new Map<ArrayBuffer, Binary[]>();
   for (const part of new Set(binaries)) {
     const buffer = bufferOf(part) as ArrayBuffer;
