@@ -6,11 +6,16 @@ import type { SeriesSlide } from '../report/charts/series-slide.ts';
 import { MODEL_ERROR_SENTENCE } from '../results/caveats/model-error.ts';
 import { NOISY_MARK, NOISY_NOTE } from '../results/caveats/noisy-value.ts';
 import { withColumns } from '../results/values/overview-table.ts';
-import { hasMissingValues, MISSING_NOTE } from '../results/values/shown-table.ts';
+import { hasMissingValues, MISSING_NOTE, type ShownRow } from '../results/values/shown-table.ts';
 import type { Answer } from './answer.ts';
 import { isFastestOn, slideRows } from './slide-rows.ts';
 import { differenceLegend, markedName, type SpeedRow, type SpeedTable } from './speed-table.ts';
+import { keepNamesWhole } from './unbroken-names.ts';
 import { screenTitle } from './words.ts';
+
+/** Three lines in the smallest type. */
+const MAX_HEADLINE_LENGTH = 270;
+const MAX_MACHINES_IN_FULL = 3;
 
 /** Returns nothing if the table has no times, rates or speedups. */
 export function mainSlide(main: SpeedTable, { comparison, opening }: Answer): SeriesSlide | undefined {
@@ -28,7 +33,7 @@ export function mainSlide(main: SpeedTable, { comparison, opening }: Answer): Se
   const table = withColumns({ ...main, rows }, [...sides.keys()]);
   const notes = [
     seriesBarsNote(table),
-    rows.some(({ styles }) => styles.some(({ isFramed }) => isFramed)) && 'A bold value is its machine’s fastest.',
+    boldNote(rows),
     errorBarNote(rows),
     rows.some(({ bySide }) => bySide.some((value) => value?.text.startsWith(NOISY_MARK))) && NOISY_NOTE,
     hasMissingValues(table) && MISSING_NOTE,
@@ -37,10 +42,27 @@ export function mainSlide(main: SpeedTable, { comparison, opening }: Answer): Se
     rows.length < drawn.length && `The page shows ${counted(drawn.length - rows.length, 'more row')}.`,
   ];
   return {
-    headline: [opening.premise ?? [], opening.speed].flat().join(' '),
+    headline: slideHeadline({ comparison, opening }),
     table,
     notes: [notes.filter(Boolean).join(' '), screenTitle(comparison)],
   };
+}
+
+/** Many machines have a sentence each, and these would leave no room for the chart. */
+function slideHeadline({ comparison: { sides, isSameMachine }, opening }: Pick<Answer, 'comparison' | 'opening'>): string {
+  const sentences = [opening.premise ?? [], opening.speed].flat();
+  const isShortened = !isSameMachine && sides.length > MAX_MACHINES_IN_FULL;
+  const fits = (at: number): boolean => sentences.slice(0, at + 1).join(' ').length <= MAX_HEADLINE_LENGTH;
+  const kept = sentences.filter((_, at) => !isShortened || at === 0 || fits(at));
+  return keepNamesWhole(kept.join(' '), sides.map(({ title }) => title));
+}
+
+/** A strategy that promises less, such as a ring that withholds items, makes a second winner. */
+function boldNote(rows: readonly ShownRow[]): string {
+  const bold = rows.flatMap(({ group, styles = [] }) => styles.flatMap(({ isFramed }, side) => (isFramed ? `${side} ${group}` : [])));
+  if (bold.length === 0) return '';
+  const hasTwo = new Set(bold).size < bold.length;
+  return `Each machine’s fastest value is bold${hasTwo ? ', with and without the strategies that guarantee less' : ''}.`;
 }
 
 /** The panels share their row names, so a name has the mark if any of its rows does. */

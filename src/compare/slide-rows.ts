@@ -6,7 +6,7 @@ import type { ShownStrategy } from './strategy-table.ts';
 import { answerExample, measuredSides, namedTies } from './strategy-words.ts';
 
 /** More bars cannot be read from the back of a room. */
-const MAX_BARS_PER_PANEL = 30;
+const MAX_BARS_PER_PANEL = 27;
 const MAX_PANELS = 6;
 
 /** Returns the rows that the answer is about, and as many others as fit, in the table's order. */

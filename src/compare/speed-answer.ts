@@ -37,7 +37,10 @@ interface Counted {
  * @param nouns - what the rows are, such as `rings`.
  */
 export function speedAnswer({ rows, reference }: SpeedTable, nouns: string, context: Context): SpeedAnswer {
-  const timed = rows.flatMap((row) => (row.lead && !row.lead.isInOtherPhase ? { row, lead: row.lead } : []));
+  // A workload may stand twice, at a shared thread count and at each machine's own, and then repeats some cases.
+  const caseOf = ({ label, runs }: SpeedRow): string => JSON.stringify([label, runs.map((own) => own.at(0)?.cell.id)]);
+  const distinct = [...Map.groupBy(rows, caseOf).values()].map((same) => same.find(({ lead }) => lead) ?? same[0]);
+  const timed = distinct.flatMap((row) => (row.lead && !row.lead.isInOtherPhase ? { row, lead: row.lead } : []));
   const fair = timed.filter(({ lead }) => lead.differs === undefined);
   const judged = fair.length > 0 ? fair : timed;
   const withTimes = rows.filter(({ bySide }) => bySide.some((value) => speedOfFigure(value?.figure ?? null) > 0));
@@ -121,10 +124,11 @@ function scopeOf(
     return { wins, scope: `in ${share} cases${which}` };
   const names = won.map(([name]) => name);
   const workloads = `the workload${names.length > 1 ? 's' : ''} ${listed(names.map((name) => `“${name}”`))}`;
-  const inWorkloads = countedText(
-    leftOut.filter(({ group }) => names.includes(group)),
-    pair,
-  );
+  const isMostOfAll = won.every(([name, own]) => {
+    const rows = own.length + leftOut.filter(({ group }) => group === name).length;
+    return 2 * own.filter((lead) => wins.includes(lead)).length > rows;
+  });
+  const inWorkloads = isMostOfAll ? '' : countedText(leftOut.filter(({ group }) => names.includes(group)), pair);
   return {
     wins: wins.filter(({ group }) => names.includes(group)),
     scope: `${nouns === 'cases' ? 'in' : 'with'} most ${nouns}${inWorkloads} in ${workloads}`,

@@ -4,15 +4,14 @@ import type { ShownTable } from '../results/values/shown-table.ts';
 const MAX_UNBROKEN_NAME = 12;
 export const NO_BREAK_SPACE = '\u00a0';
 
-/** Keeps a short name such as `Zen 5` on one line, also in the head of its speedups. */
+/** Keeps the short ones of these names, such as `Zen 5`, on one line wherever they stand in the text. */
+export function keepNamesWhole(text: string, names: readonly string[]): string {
+  const short = names.filter(({ length }) => length <= MAX_UNBROKEN_NAME).sort((a, b) => b.length - a.length);
+  return short.reduce((own, name) => own.replaceAll(name, () => name.replaceAll(' ', NO_BREAK_SPACE)), text);
+}
+
+/** Does so in the heads of the machines' values and speedups. */
 export function withUnbrokenNames(table: ShownTable): ShownTable {
-  const names = table.heads.filter(
-    (head, at) => table.columns[at].series !== undefined && head.length <= MAX_UNBROKEN_NAME,
-  );
-  const longestFirst = names.toSorted((a, b) => b.length - a.length);
-  const heads = table.heads.map((head) => {
-    const name = longestFirst.find((own) => head.includes(own));
-    return name === undefined ? head : head.replace(name, () => name.replaceAll(' ', NO_BREAK_SPACE));
-  });
-  return { ...table, heads };
+  const names = table.heads.filter((_, at) => table.columns[at].series !== undefined);
+  return { ...table, heads: table.heads.map((head) => keepNamesWhole(head, names)) };
 }
