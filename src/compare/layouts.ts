@@ -6,6 +6,7 @@ import type { Occurrence } from './cases.ts';
 import { type ComparedFinding, findingsTable, findingsVerdict } from './findings.ts';
 import { speedVerdict } from './headline.ts';
 import type { MachineValues } from './lab-tables/joined-table.ts';
+import type { MachineCurves } from './lab-tables/machine-curves.ts';
 import { citedKeyRows } from './machine-verdict.ts';
 import type { OtherAnswer } from './other-answers.ts';
 import type { Side } from './read-sides.ts';
@@ -21,6 +22,8 @@ export interface ComparedLab {
   readonly lab: string;
   readonly tables: readonly SpeedTable[];
   readonly workloads: readonly ShownStrategy[];
+  /** Set if its first table is a curve by thread count on two or more machines. */
+  readonly curves: MachineCurves | undefined;
   /** Its first table on each side, if the lab shades it. */
   readonly shaded: readonly (MachineValues | undefined)[];
   readonly findings: readonly ComparedFinding[];

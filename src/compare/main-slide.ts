@@ -1,6 +1,7 @@
-/** The slide of a comparison: its answer, and its main table as bars with error bars. */
+/** The slide of a comparison: its answer, and its main table as curves or as bars with error bars. */
 
 import { counted } from '../io/counted.ts';
+import type { CurveSlide } from '../report/charts/curve-slide.ts';
 import { seriesBars, seriesBarsNote } from '../report/charts/series-bars.ts';
 import type { SeriesSlide } from '../report/charts/series-slide.ts';
 import { MODEL_ERROR_SENTENCE } from '../results/caveats/model-error.ts';
@@ -8,7 +9,8 @@ import { NOISY_MARK, NOISY_NOTE } from '../results/caveats/noisy-value.ts';
 import { withColumns } from '../results/values/overview-table.ts';
 import { hasMissingValues, MISSING_NOTE, type ShownRow } from '../results/values/shown-table.ts';
 import type { Answer } from './answer.ts';
-import { isFastestOn, slideRows } from './slide-rows.ts';
+import { shownCurves } from './shown-curves.ts';
+import { isFastestOn, shownWorkloads, slideRows } from './slide-rows.ts';
 import { differenceLegend, markedName, type SpeedRow, type SpeedTable } from './speed-table.ts';
 import { keepNamesWhole } from './unbroken-names.ts';
 import { screenTitle } from './words.ts';
@@ -16,6 +18,20 @@ import { screenTitle } from './words.ts';
 /** Three lines in the smallest type. */
 const MAX_HEADLINE_LENGTH = 270;
 const MAX_MACHINES_IN_FULL = 3;
+
+/** Returns nothing unless the only lab has its curve on every machine. */
+export function curveSlide(answer: Answer): CurveSlide | undefined {
+  const { comparison, opening } = answer;
+  const { curves, winner = '' } = (opening.table && shownCurves(opening.labs[0], answer)) ?? {};
+  if (curves === undefined || curves.panels.length < comparison.sides.length) return undefined;
+  const modelError = comparison.sides.some(({ machine }) => machine.isSimulated) ? [MODEL_ERROR_SENTENCE] : [];
+  return {
+    headline: slideHeadline(answer),
+    cause: winner,
+    curves: { ...curves, notes: [...curves.notes, ...modelError] },
+    origin: screenTitle(comparison),
+  };
+}
 
 /** Returns nothing if the table has no times, rates or speedups. */
 export function mainSlide(main: SpeedTable, { comparison, opening }: Answer): SeriesSlide | undefined {
@@ -28,7 +44,7 @@ export function mainSlide(main: SpeedTable, { comparison, opening }: Answer): Se
   const rows = chosen.map((row) => ({
     ...row,
     name: slideName(row, chosen),
-    styles: sides.map((_, side) => ({ isFramed: isFastestOn(side, row, opening) })),
+    styles: sides.map((_, side) => ({ isFramed: isFastestOn(side, row, shownWorkloads(opening)) })),
   }));
   const table = withColumns({ ...main, rows }, [...sides.keys()]);
   const notes = [
@@ -49,17 +65,25 @@ export function mainSlide(main: SpeedTable, { comparison, opening }: Answer): Se
 }
 
 /** Many machines have a sentence each, and these would leave no room for the chart. */
-function slideHeadline({ comparison: { sides, isSameMachine }, opening }: Pick<Answer, 'comparison' | 'opening'>): string {
+function slideHeadline({
+  comparison: { sides, isSameMachine },
+  opening,
+}: Pick<Answer, 'comparison' | 'opening'>): string {
   const sentences = [opening.premise ?? [], opening.speed].flat();
   const isShortened = !isSameMachine && sides.length > MAX_MACHINES_IN_FULL;
   const fits = (at: number): boolean => sentences.slice(0, at + 1).join(' ').length <= MAX_HEADLINE_LENGTH;
   const kept = sentences.filter((_, at) => !isShortened || at === 0 || fits(at));
-  return keepNamesWhole(kept.join(' '), sides.map(({ title }) => title));
+  return keepNamesWhole(
+    kept.join(' '),
+    sides.map(({ title }) => title),
+  );
 }
 
 /** A strategy that promises less, such as a ring that withholds items, makes a second winner. */
 function boldNote(rows: readonly ShownRow[]): string {
-  const bold = rows.flatMap(({ group, styles = [] }) => styles.flatMap(({ isFramed }, side) => (isFramed ? `${side} ${group}` : [])));
+  const bold = rows.flatMap(({ group, styles = [] }) =>
+    styles.flatMap(({ isFramed }, side) => (isFramed ? `${side} ${group}` : [])),
+  );
   if (bold.length === 0) return '';
   const hasTwo = new Set(bold).size < bold.length;
   return `Each machine’s fastest value is bold${hasTwo ? ', with and without the strategies that guarantee less' : ''}.`;

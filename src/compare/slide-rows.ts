@@ -12,34 +12,43 @@ const MAX_PANELS = 6;
 /** Returns the rows that the answer is about, and as many others as fit, in the table's order. */
 export function slideRows<Row extends SpeedRow>(rows: readonly Row[], opening: Opening, sides: number): Row[] {
   const workloads = shownWorkloads(opening);
-  const example = answerExample(workloads);
-  const inExample = workloads.filter((workload) => workload === example?.workload);
-  const named = (own: readonly ShownStrategy[], namesIn: (workload: ShownStrategy) => readonly string[]): Row[] =>
-    own.flatMap((workload) =>
-      namesIn(workload).flatMap((name) => rows.filter((row) => row.label === name && isIn(workload, row))),
-    );
-  const ranked = [
-    ...named(inExample, () => example?.names ?? []),
-    ...named(workloads, namedTies),
-    ...named(workloads, (workload) => measuredSides(workload).map(({ fastest }) => fastest.name)),
-  ];
+  const ranked = rowsOfAnswer(rows, workloads);
   // The headline stands on the slide, so its rows choose the panels before the other winners do.
-  const forPanels = [...named(inExample, () => example?.names ?? []), ...opening.cited, ...ranked, ...rows];
+  const forPanels = [...rowsOfExample(rows, workloads), ...opening.cited, ...ranked, ...rows];
   const groups = firstDistinct(forPanels, ({ group }) => group, MAX_PANELS);
   const inPanels = [...ranked, ...opening.cited, ...rows].filter(({ group }) => groups.has(group));
   const labels = firstDistinct(inPanels, ({ label }) => label, Math.max(1, Math.floor(MAX_BARS_PER_PANEL / sides)));
   return rows.filter(({ group, label }) => groups.has(group) && labels.has(label));
 }
 
-/** Returns whether the page names this row's strategy as the fastest of its workload on a side. */
-export function isFastestOn(side: number, row: SpeedRow, opening: Opening): boolean {
-  return shownWorkloads(opening).some(
-    (workload) => workload.sides[side]?.fastest.name === row.label && isIn(workload, row, [side]),
+/** Returns the rows that the page names as the best, the most important first. */
+export function rowsOfAnswer(rows: readonly SpeedRow[], workloads: readonly ShownStrategy[]): SpeedRow[] {
+  const fastestOf = (workload: ShownStrategy): string[] => measuredSides(workload).map(({ fastest }) => fastest.name);
+  return [
+    ...rowsOfExample(rows, workloads),
+    ...workloads.flatMap((workload) => rowsNamed(rows, workload, namedTies(workload))),
+    ...workloads.flatMap((workload) => rowsNamed(rows, workload, fastestOf(workload))),
+  ];
+}
+
+function rowsOfExample(rows: readonly SpeedRow[], workloads: readonly ShownStrategy[]): SpeedRow[] {
+  const example = answerExample(workloads);
+  return workloads.flatMap((workload) =>
+    workload === example?.workload ? rowsNamed(rows, workload, example.names) : [],
   );
 }
 
-/** The main table of several labs has no strategies. */
-function shownWorkloads({ table, labs }: Opening): readonly ShownStrategy[] {
+function rowsNamed(rows: readonly SpeedRow[], workload: ShownStrategy, names: readonly string[]): SpeedRow[] {
+  return names.flatMap((name) => rows.filter((row) => row.label === name && isIn(workload, row)));
+}
+
+/** Returns whether the page names this row's strategy as the fastest of its workload on a side. */
+export function isFastestOn(side: number, row: SpeedRow, workloads: readonly ShownStrategy[]): boolean {
+  return workloads.some((workload) => workload.sides[side]?.fastest.name === row.label && isIn(workload, row, [side]));
+}
+
+/** Returns the workloads of the main table. That of several labs has none. */
+export function shownWorkloads({ table, labs }: Opening): readonly ShownStrategy[] {
   return table === undefined ? [] : labs[0].workloads;
 }
 

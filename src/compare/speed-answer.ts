@@ -116,23 +116,37 @@ function scopeOf(
       leftOut.filter((row) => row.group === group),
       pair,
     );
-    const where = leftOut.some((row) => row.group !== group) ? ` in “${group}”` : '';
+    const where = leftOut.some((row) => row.group !== group) ? ` ${groupsText([all[0].tableRow])}` : '';
     return { wins, scope: `${nouns === 'cases' ? 'in' : 'with'} ${share} ${nouns}${inGroup}${where}` };
   }
+  const isCurve = all.every(({ tableRow }) => tableRow.threads !== undefined);
   const won = groups.filter(([, own]) => 2 * own.filter((lead) => wins.includes(lead)).length > own.length);
-  if (won.length === 0 || won.length === groups.length || won.length > MAX_NAMED_GROUPS)
+  // A curve's sentence always gives its thread counts, since the machines share only some.
+  if (won.length === 0 || (!isCurve && (won.length === groups.length || won.length > MAX_NAMED_GROUPS)))
     return { wins, scope: `in ${share} cases${which}` };
   const names = won.map(([name]) => name);
-  const workloads = `the workload${names.length > 1 ? 's' : ''} ${listed(names.map((name) => `“${name}”`))}`;
   const isMostOfAll = won.every(([name, own]) => {
     const rows = own.length + leftOut.filter(({ group }) => group === name).length;
     return 2 * own.filter((lead) => wins.includes(lead)).length > rows;
   });
-  const inWorkloads = isMostOfAll ? '' : countedText(leftOut.filter(({ group }) => names.includes(group)), pair);
+  const inWorkloads = isMostOfAll
+    ? ''
+    : countedText(
+        leftOut.filter(({ group }) => names.includes(group)),
+        pair,
+      );
   return {
     wins: wins.filter(({ group }) => names.includes(group)),
-    scope: `${nouns === 'cases' ? 'in' : 'with'} most ${nouns}${inWorkloads} in ${workloads}`,
+    scope: `${nouns === 'cases' ? 'in' : 'with'} most ${nouns}${inWorkloads} ${groupsText(won.map(([, [first]]) => first.tableRow))}`,
   };
+}
+
+/** `in the workload “one thread”`, or on a curve `at 4 and 8 threads`. @param rows - one of each group. */
+function groupsText(rows: readonly SpeedRow[]): string {
+  const counts = rows.flatMap(({ threads }) => threads ?? []);
+  if (counts.length === rows.length)
+    return `at ${listed(counts.map(String))} ${counts.at(-1) === 1 ? 'thread' : 'threads'}`;
+  return `in the workload${rows.length > 1 ? 's' : ''} ${listed(rows.map(({ group }) => `“${group}”`))}`;
 }
 
 /** Says which rows are counted, if the table has others: ` that both ran with the same code`. */

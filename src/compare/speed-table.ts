@@ -35,6 +35,8 @@ const DIFFERENCE_NAMES = {
 export interface SpeedRow extends RowName {
   /** Its name without marks, for sentences and files. */
   readonly label: string;
+  /** Set if the row is a point of a curve by thread count. */
+  readonly threads?: number | undefined;
   /** `null`: the side has no measurement. */
   readonly bySide: readonly (ShownValue | null)[];
   /** The runs behind each side's value. */

@@ -4,13 +4,16 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Answer } from '../../compare/answer.ts';
 import { mainCsv } from '../../compare/main-csv.ts';
-import { mainSlide } from '../../compare/main-slide.ts';
+import { curveSlide, mainSlide } from '../../compare/main-slide.ts';
 import { mainTable } from '../../compare/main-table.ts';
 import { renderComparison } from '../../compare/page/page.ts';
+import type { SpeedTable } from '../../compare/speed-table.ts';
 import { hasChecksumIn, originOf } from '../../io/earlier-file.ts';
 import { checksumOf, PAGE, PICTURE } from '../../io/file-formats.ts';
 import { rejectForeign, updateFile, writeMarked, writeWhole } from '../../io/write.ts';
 import { writePage } from '../../io/write-page.ts';
+import { drawCurveSlide } from '../../report/charts/curve-slide.ts';
+import { hasPictures } from '../../report/charts/picture.ts';
 import { drawSeriesSlide } from '../../report/charts/series-slide.ts';
 import { hasCanvas } from '../../report/charts/slide.ts';
 import { BYTE_ORDER_MARK } from '../../results/format/csv.ts';
@@ -26,10 +29,9 @@ export function writeAnswer(output: TextOutput, folder: string, answer: Answer):
   const main = mainTable(answer);
   const earlierSlide = originOf(slidePath, PICTURE);
   // The user's own picture of that name, such as a screenshot, must not fail the comparison.
-  const slide = hasCanvas() && earlierSlide !== 'foreign' ? mainSlide(main, answer) : undefined;
-  const picture = slide && drawSeriesSlide(slide);
+  const picture = hasCanvas() && earlierSlide !== 'foreign' ? drawPicture(main, answer) : undefined;
   const csv = [BYTE_ORDER_MARK, ...mainCsv(main, answer)].join('');
-  const downloads = { table: FILES.table, tableChecksum: checksumOf(csv), ...(slide && { slide: FILES.slide }) };
+  const downloads = { table: FILES.table, tableChecksum: checksumOf(csv), ...(picture && { slide: FILES.slide }) };
   const page = renderComparison(answer, downloads);
 
   if (picture) {
@@ -43,6 +45,13 @@ export function writeAnswer(output: TextOutput, folder: string, answer: Answer):
   else writeWhole(tablePath, csv);
   output.line(`Table:  ${toCaller(tablePath)}`);
   writeComparisonPage(output, folder, page);
+}
+
+function drawPicture(main: SpeedTable, answer: Answer): Buffer | undefined {
+  const curves = hasPictures() ? curveSlide(answer) : undefined;
+  if (curves !== undefined) return drawCurveSlide(curves);
+  const bars = mainSlide(main, answer);
+  return bars && drawSeriesSlide(bars);
 }
 
 export function writeComparisonPage(output: TextOutput, folder: string, page: string): void {

@@ -1,9 +1,11 @@
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import type { ChartSpec } from '../../report/charts/view.ts';
+import { drawCurves } from '../../report/page/curves.ts';
 import { renderFigure, type Shown } from '../../report/page/section.ts';
 import { seriesName } from '../../report/page/table.ts';
 import { roundTripPhrase } from '../../results/text/distance-text.ts';
 import type { LabComparison } from '../schema.ts';
+import type { ShownCurves } from '../shown-curves.ts';
 
 /** Collects the charts of a page. The browser draws them all: pictures of a hundred charts would take seconds. */
 export class Figures {
@@ -15,6 +17,16 @@ export class Figures {
     const shown = { id, title: sentence, isDiagnostic: false, result: { sentence, chart, table: null }, image: null };
     this.shown.push(shown);
     return renderFigure(shown);
+  }
+
+  /** Returns nothing without curves. */
+  addCurves(shown: ShownCurves | undefined): Content {
+    if (shown === undefined) return null;
+    const { curves, winner } = shown;
+    const notes = [winner, ...curves.notes].filter(Boolean);
+    const { figure, charts } = drawCurves(`curves-${this.shown.length}`, { ...curves, notes });
+    this.shown.push(...charts);
+    return figure;
   }
 }
 
