@@ -117,9 +117,9 @@ test('with 192 CPUs, sweeps are thinned, names are unique, and the headline stay
   expect(headlineCases(record).map((id) => boardOf(record).cases.has(id))).toEqual([true, true]);
 });
 
-test('the page opens with it, outlines the headline, and has the target of every link', async () => {
+test('the page shows it, outlines the headline, and has the target of every link', async () => {
   const page = await renderPage(locks, { fileName: 'run.json', sha256: '' });
-  const [first] = /<figure.*?<\/figure>/s.exec(page)!;
+  const [first] = /<figure class="board".*?<\/figure>/s.exec(page)!;
   expect(first.match(/<td class="[^"]*cited"/g)).toHaveLength(2);
   const targets = [...first.matchAll(/href="#(.*?)"/g)].map(([, id]) => id);
   expect(targets.filter((id) => !page.includes(` id="${id}"`))).toEqual([]);

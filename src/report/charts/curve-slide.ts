@@ -15,7 +15,7 @@ export interface CurveSlide {
 const PANEL_HEAD: TextStyle = { sizePx: 28, colour: PAPER['--ink'], weight: 600 };
 const PANEL_HEAD_PX = 44;
 /** Pixels of the slide for each pixel of a chart on a page, by the number of panels. Further panels get the last. */
-const ZOOMS = [2.25, 2, 1.75, 1.4];
+const ZOOMS = [2, 1.9, 1.75, 1.4];
 
 /** Call it only if `hasPictures()`. */
 export function drawCurveSlide({ headline, cause, curves, origin }: CurveSlide): Buffer {

@@ -5,6 +5,7 @@ import { statedValue } from '../../results/text/figure-text.ts';
 import { lineStyle } from '../../results/values/series.ts';
 import { isTime } from '../../results/values/table-values.ts';
 import { labelLines, logAxis, markText } from './axis.ts';
+import type { LinePosition } from './options.ts';
 import { type Boundary, idealLine, threadChart } from './thread-chart.ts';
 import type { ChartSpec } from './view.ts';
 
@@ -57,6 +58,8 @@ export const MAX_LINES_PER_PANEL = 7;
 const MAX_PANELS_PER_ROW = 4;
 /** The value axis extends by this factor beyond the estimates, so that differences of a few percent do not fill it. */
 const HEADROOM = 1.15;
+/** The share of a chart's height that the name of a boundary needs. */
+const NAME_SHARE = 0.25;
 
 /** Returns how many panels stand side by side, such that the rows are about equally full. */
 export function panelsPerRow({ panels: { length } }: Curves): number {
@@ -76,9 +79,8 @@ export function panelCharts(curves: Curves, { widthPx, heightPx }: PanelSize): C
     // Chart.js draws the first dataset on top.
     const lines = panel.lines.toSorted((a, b) => Number(b.isEmphasized ?? false) - Number(a.isEmphasized ?? false));
     const datasets = [...lines.map((line) => lineDataset(line, hasValues)), ...ideal];
-    const { boundaries } = panel;
-    const namesAt = roomierSide(panel, y);
-    const chart = threadChart({ datasets, counts, countLabels, y, boundaries, namesAt, hasLegend: false, heightPx });
+    const boundaries = panel.boundaries.map((own) => ({ ...own, position: freePosition(panel, own, y) }));
+    const chart = threadChart({ datasets, counts, countLabels, y, boundaries, hasLegend: false, heightPx });
     return { ...chart, widthPx, options: { ...chart.options, endLabels, panel: panel.title } };
   });
 }
@@ -146,9 +148,14 @@ function pointText(point: CurvePoint): string {
   return `${statedValue(point.value)} with ${counted(point.count, 'thread')}`;
 }
 
-/** Returns whether the lines leave more room above or below them, where they cross the boundaries. */
-function roomierSide(panel: CurvePanel, { min, max }: ReturnType<typeof logAxis>): 'top' | 'bottom' {
-  const crossings = pointsOf([panel]).filter(({ count }) => panel.boundaries.some((own) => own.count === count));
-  const values = crossings.map(({ value }) => value.estimate);
-  return max / Math.max(min, ...values) > Math.min(max, ...values) / min ? 'top' : 'bottom';
+/** Returns where no line crosses a boundary's name: at its foot, at its top, or else in the widest gap between the lines. */
+function freePosition(panel: CurvePanel, { count }: Boundary, { min, max }: ReturnType<typeof logAxis>): LinePosition {
+  const crossings = pointsOf([panel]).filter((point) => point.count === count);
+  const heights = crossings.map(({ value }) => Math.log(value.estimate / min) / Math.log(max / min));
+  if (Math.min(...heights) >= NAME_SHARE) return 'start';
+  if (Math.max(...heights) <= 1 - NAME_SHARE) return 'end';
+  const edges = [0, ...heights.sort((a, b) => a - b), 1];
+  const gaps = edges.slice(1).map((top, at) => ({ size: top - edges[at], middle: (top + edges[at]) / 2 }));
+  const [widest] = gaps.sort((a, b) => b.size - a.size);
+  return `${Math.round(100 * widest.middle)}%`;
 }

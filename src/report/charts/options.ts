@@ -12,10 +12,13 @@ export function verticalLine(x: number, caption: string | readonly string[] = ''
   return dashedLine({ xMin: x, xMax: x }, caption);
 }
 
+/** The foot of a vertical line, its top, or a share of its length from the foot. */
+export type LinePosition = 'start' | 'end' | `${number}%`;
+
 /** Its caption runs along the line, so that neighbours do not overlap on a narrow screen. */
-export function boundaryLine(x: number, caption: string, side: 'top' | 'bottom'): Json {
+export function boundaryLine(x: number, caption: string, position: LinePosition = 'start'): Json {
   // The caption stands left of the line, because the lines' names follow the last boundary.
-  const placement = { rotation: -90, xAdjust: -9, position: side === 'top' ? 'end' : 'start', padding: 1 };
+  const placement = { rotation: -90, xAdjust: -9, position, padding: 1 };
   return dashedLine({ xMin: x, xMax: x }, caption, placement);
 }
 

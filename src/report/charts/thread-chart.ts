@@ -1,6 +1,6 @@
 /** Lines over the number of threads, with the machine's boundaries marked. */
 import { sweptAxis } from './axis.ts';
-import { boundaryLine, chartOptions } from './options.ts';
+import { boundaryLine, chartOptions, type LinePosition } from './options.ts';
 import type { ChartSpec } from './view.ts';
 
 type Json = Record<string, unknown>;
@@ -19,9 +19,8 @@ interface ThreadChart {
   /** What the axis calls a count, if not its number: `4 + 4`. */
   readonly countLabels?: ReadonlyMap<number, string> | undefined;
   readonly y: Json;
-  readonly boundaries: readonly Boundary[];
-  /** Where the boundaries are named. */
-  readonly namesAt: 'top' | 'bottom';
+  /** A name without a position stands at the foot of its line. */
+  readonly boundaries: readonly (Boundary & { readonly position?: LinePosition })[];
   readonly hasLegend: boolean;
   readonly heightPx: number;
 }
@@ -30,10 +29,10 @@ interface ThreadChart {
 const COUNT_GAP_PX = 3;
 
 export function threadChart(chart: ThreadChart): ChartSpec {
-  const { datasets, counts, countLabels, y, boundaries, namesAt, hasLegend, heightPx } = chart;
+  const { datasets, counts, countLabels, y, boundaries, hasLegend, heightPx } = chart;
   const marks = counts.map((value) => ({ value, label: countLabels?.get(value) ?? String(value) }));
   const x = { ...sweptAxis(counts, 'threads'), marks, markGapPx: COUNT_GAP_PX };
-  const lines = boundaries.map(({ count, name }) => [name, boundaryLine(count, name, namesAt)]);
+  const lines = boundaries.map(({ count, name, position }) => [name, boundaryLine(count, name, position)]);
   return {
     type: 'scatterWithErrorBars',
     heightPx,

@@ -45,18 +45,30 @@ function originText(): string {
   return parts.map((part) => part?.textContent?.replace(/ · $/, '') ?? '').join(' · ');
 }
 
+/** Returns the copy inside empty copies of the original's ancestors, so that the same selectors apply. */
+function withAncestors(copy: Element, original: Element): Element {
+  const parent = original.parentElement;
+  if (parent === null || parent === document.documentElement) return copy;
+  // A fold would show the default text of its summary.
+  const wrapper = parent.matches('details') ? document.createElement('div') : (parent.cloneNode() as Element);
+  wrapper.append(copy);
+  return withAncestors(wrapper, parent);
+}
+
 /** The image is as wide as the window, so that the same media queries apply. */
 async function markupImage(figure: HTMLElement, widthPx: number, heightPx: number): Promise<HTMLImageElement> {
   const copy = figure.cloneNode(true) as HTMLElement;
   copy.querySelector('.save')?.remove();
-  const wrapper = Object.assign(document.createElement('body'), { className: figure.parentElement?.className ?? '' });
-  wrapper.append(copy);
-  const layout = `:root { background: none; } body { padding: 0 ${MARGIN_PX}px !important; }
-    body > figure, body > figure > .caption { width: ${widthPx}px; margin: 0 !important; } .wide::before { visibility: hidden; }`;
+  copy.classList.add('saved');
+  const layout = `:root { background: none; } :has(.saved):not(:root) { display: contents !important; }
+    .saved { width: ${widthPx}px; margin: 0 ${MARGIN_PX}px !important; } .saved > .caption { margin-top: 0 !important; }
+    .wide::before { visibility: hidden; }`;
   const sheet = Object.assign(document.createElement('style'), {
     textContent: `${document.querySelector('style')?.textContent} ${layout}`,
   });
-  const markup = [sheet, wrapper].map((node) => new XMLSerializer().serializeToString(node)).join('');
+  const markup = [sheet, withAncestors(copy, figure)]
+    .map((node) => new XMLSerializer().serializeToString(node))
+    .join('');
   const size = `width="${Math.max(innerWidth, widthPx + 2 * MARGIN_PX)}" height="${heightPx + LINE_PX}"`;
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" ${size}><foreignObject ${size}>${markup}</foreignObject></svg>`;
   const image = new Image();

@@ -17,6 +17,7 @@ import { LAW_COLUMNS, lawLines, lawSentence, lawTexts, scalingLaws } from '../..
 import {
   costBounds,
   lineStyle,
+  MIN_CURVE_POINTS,
   type Series,
   type SweptRow,
   seriesOf,
@@ -81,7 +82,7 @@ export default {
     const law = fitted?.fit ? ` ${lawSentence(fitted.series.name, fitted.fit)}${placementCaveat(fitted, record)}` : '';
     return {
       sentence: `All threads together, with ${counted(frame.cpus, 'CPU')} available; higher is better.${law}`,
-      chart: chart(lines, frame, sharedTraits(summary)),
+      chart: chart(...drawnPart(lines, frame, record), sharedTraits(summary)),
       table: table(lines, frame),
     };
   },
@@ -98,7 +99,16 @@ function placementCaveat({ points, fit }: Line, record: LabResult): string {
 /** The chart in operations per second. */
 export function throughputChart(record: LabResult, summary: SectionSummary): ChartSpec | null {
   const scaling = scalingOf(record, summary);
-  return scaling && chart(scaling.lines, { ...scaling.frame, reference: null }, sharedTraits(summary));
+  if (scaling === null) return null;
+  return chart(...drawnPart(scaling.lines, { ...scaling.frame, reference: null }, record), sharedTraits(summary));
+}
+
+/** More threads than CPUs would flatten a whole curve, so only the table has them, unless the user has chosen the counts. */
+function drawnPart(lines: readonly Line[], frame: Frame, { request }: LabResult): [readonly Line[], Frame] {
+  const counts = frame.counts.filter((count) => count <= frame.cpus);
+  if (counts.length < MIN_CURVE_POINTS || request.choice.threads) return [lines, frame];
+  const within = lines.map((line) => ({ ...line, points: line.points.filter(({ threads }) => threads <= frame.cpus) }));
+  return [within.filter(({ points }) => points.length > 0), { ...frame, counts }];
 }
 
 function scalingOf(record: LabResult, summary: SectionSummary): { lines: Line[]; frame: Frame } | null {
@@ -183,7 +193,6 @@ function chart(lines: readonly Line[], frame: Frame, notes: readonly string[]): 
     counts,
     y,
     boundaries: boundaries(lines, frame),
-    namesAt: 'bottom',
     hasLegend: true,
     heightPx: 420,
   });

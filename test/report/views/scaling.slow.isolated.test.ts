@@ -50,7 +50,7 @@ test('scaling: throughput without an ideal line where threads contend, and a mar
   ]);
   for (const { data } of datasets) expect(data.map(({ x }) => x)).toEqual(COUNTS);
   expect(Number(datasets[0].data[2].y) / 190e6).toBeCloseTo(1, 1);
-  expect(chart?.options).toMatchObject({ plugins: { annotation: { annotations: { cpus: { xMin: 4 } } } } });
+  expect(chart?.options).toMatchObject({ plugins: { annotation: { annotations: { 'all CPUs': { xMin: 4 } } } } });
   expect(chart?.options).toMatchObject({
     scales: { x: { marks: COUNTS.map((value) => ({ value, label: `${value}` })) } },
   });
