@@ -68,8 +68,8 @@ export function panelsPerRow({ panels: { length } }: Curves): number {
 
 /** Returns a chart for each panel. */
 export function panelCharts(curves: Curves, { widthPx, heightPx }: PanelSize): ChartSpec[] {
-  const { panels, countLabels, hasIdeal = false } = curves;
-  const counts = [...new Set(pointsOf(panels).map(({ count }) => count))].sort((a, b) => a - b);
+  const { panels, hasIdeal = false } = curves;
+  const counts = countsOf(panels);
   const ends = [counts[0], counts[counts.length - 1]] as const;
   const y = valueAxis(pointsOf(panels), hasIdeal ? counts : []);
   const ideal = hasIdeal ? [{ ...idealLine(...ends), endLabel: ['ideal'] }] : [];
@@ -79,6 +79,9 @@ export function panelCharts(curves: Curves, { widthPx, heightPx }: PanelSize): C
     // Chart.js draws the first dataset on top.
     const lines = panel.lines.toSorted((a, b) => Number(b.isEmphasized ?? false) - Number(a.isEmphasized ?? false));
     const datasets = [...lines.map((line) => lineDataset(line, hasValues)), ...ideal];
+    const countLabels = new Map(
+      countsOf([panel]).map((count) => [count, curves.countLabels?.get(count) ?? `${count}`]),
+    );
     const boundaries = panel.boundaries.map((own) => ({ ...own, position: freePosition(panel, own, y) }));
     const chart = threadChart({ datasets, counts, countLabels, y, boundaries, hasLegend: false, heightPx });
     return { ...chart, widthPx, options: { ...chart.options, endLabels, panel: panel.title } };
@@ -101,6 +104,10 @@ export function panelText({ lines }: CurvePanel): string {
     return `${name}: ${[...ends].map((point) => pointText(point)).join(', and ')}.`;
   });
   return sentences.join(' ');
+}
+
+function countsOf(panels: readonly CurvePanel[]): number[] {
+  return [...new Set(pointsOf(panels).map(({ count }) => count))].sort((a, b) => a - b);
 }
 
 function pointsOf(panels: readonly CurvePanel[]): CurvePoint[] {

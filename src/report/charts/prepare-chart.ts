@@ -150,7 +150,11 @@ function prepareDataset(dataset: Json): Json {
 }
 
 function legendOf(datasets: readonly Json[], colourOf: ColourOf): Json {
-  const filter = (item: { datasetIndex: number }) => datasets[item.datasetIndex].legend !== false;
+  const filter = ({ datasetIndex }: { datasetIndex: number }): boolean => {
+    const { legend, data } = datasets[datasetIndex];
+    // A row without a bar has a point without a value.
+    return legend !== false && (data as (Json | null)[]).some((point) => point !== null && point.x !== null);
+  };
   // Where each row has its algorithm's colour, the legend explains only shapes and fills.
   const isByRow = datasets.every(({ borderColor }) => Array.isArray(borderColor));
   const generateLabels = (chart: DrawnChart): Json[] =>

@@ -16,7 +16,7 @@ interface ThreadChart {
   readonly datasets: readonly Json[];
   /** In ascending order. */
   readonly counts: readonly number[];
-  /** What the axis calls a count, if not its number: `4 + 4`. */
+  /** The counts that the axis marks, and what it calls them: `4 + 4`. Absent: all, by their numbers. */
   readonly countLabels?: ReadonlyMap<number, string> | undefined;
   readonly y: Json;
   /** A name without a position stands at the foot of its line. */
@@ -30,7 +30,8 @@ const COUNT_GAP_PX = 3;
 
 export function threadChart(chart: ThreadChart): ChartSpec {
   const { datasets, counts, countLabels, y, boundaries, hasLegend, heightPx } = chart;
-  const marks = counts.map((value) => ({ value, label: countLabels?.get(value) ?? String(value) }));
+  const labels = countLabels ?? new Map(counts.map((count) => [count, String(count)]));
+  const marks = [...labels].map(([value, label]) => ({ value, label }));
   const x = { ...sweptAxis(counts, 'threads'), marks, markGapPx: COUNT_GAP_PX };
   const lines = boundaries.map(({ count, name, position }) => [name, boundaryLine(count, name, position)]);
   return {

@@ -1,5 +1,6 @@
 /** Gives each chart of a page buttons that save it as a picture, and its data as CSV. Runs in the page. */
 import type { Chart as ChartClass } from 'chart.js';
+import { BYTE_ORDER_MARK } from '../../results/format/csv.ts';
 import { chartCsv } from './chart-csv.ts';
 import { figurePicture } from './figure-picture.ts';
 
@@ -7,8 +8,6 @@ declare const Chart: typeof ChartClass;
 
 /** Charts, tables with their values, and diagrams. The panels of a curve are saved together. */
 const FIGURES = 'figure:is(:has(canvas), [data-csv], .traffic > *):not(figure *)';
-/** Without a byte order mark, Excel would misread µs. */
-const BYTE_ORDER_MARK = '\ufeff';
 
 export function addSaveButtons(): void {
   for (const figure of document.querySelectorAll<HTMLElement>(FIGURES)) {
@@ -18,7 +17,8 @@ export function addSaveButtons(): void {
       buttons.append(
         saveButton(figure, 'csv', async () => new Blob([BYTE_ORDER_MARK, csvOf(figure)], { type: 'text/csv' })),
       );
-    (figure.querySelector(':scope > figcaption:last-child') ?? figure).append(' ', buttons);
+    const captionEnd = figure.querySelector(':scope > figcaption:last-child, :scope > figcaption > p:last-child');
+    (captionEnd ?? figure).append(' ', buttons);
   }
 }
 

@@ -92,12 +92,14 @@ export function lawLines({ law, range }: ScalingFit, series: Series, one: number
     pointStyle: 'line',
     label: `Amdahl’s ceiling for ${series.name}`,
   };
-  return [
-    { ...line, legend: false, data: curve(law, range, one) },
-    { ...line, ...ceiling, data: curve({ ...law, kappa: 0 }, range, one) },
-  ];
+  const fitted = { ...line, legend: false, data: curve(law, range, one) };
+  const contentionOnly = { ...law, kappa: 0 };
+  if (throughputAt(contentionOnly, range[1]) < MIN_CEILING_RATIO * throughputAt(law, range[1])) return [fitted];
+  return [fitted, { ...line, ...ceiling, data: curve(contentionOnly, range, one) }];
 }
 
+/** A ceiling closer than this to the fitted curve is hidden by it, and would appear only in the legend. */
+const MIN_CEILING_RATIO = 1.05;
 const BENDS = 32;
 
 function curve(law: ScalingLaw, [from, to]: ScalingFit['range'], one: number): { x: number; y: number }[] {

@@ -2,10 +2,11 @@ import { expect, test } from 'vitest';
 import { type Curves, curveNotes, panelCharts, panelsPerRow } from '../../../src/report/charts/curves.ts';
 import { spreadLabels } from '../../../src/report/charts/end-labels.ts';
 import { groupedBars } from '../../../src/report/charts/grouped-bars.ts';
+import { prepareChart } from '../../../src/report/charts/prepare-chart.ts';
 import { chartCsv } from '../../../src/report/page/chart-csv.ts';
 
 type Options = {
-  scales: { y: { min: number; max: number } };
+  scales: { x: object; y: { min: number; max: number } };
   plugins: { annotation: { annotations: object } };
 };
 
@@ -28,9 +29,10 @@ const machines: Curves = {
   ],
 };
 
-test('panels share their axes, and have their own boundaries', () => {
+test('panels share their axes, and have their own counts and boundaries', () => {
   const [laptop, server] = panelCharts(machines, SIZE).map(({ options }) => options as unknown as Options);
-  expect(laptop.scales).toEqual(server.scales);
+  expect(laptop.scales.y).toEqual(server.scales.y);
+  expect(laptop.scales.x).toEqual({ ...server.scales.x, marks: [1, 8].map((value) => ({ value, label: `${value}` })) });
   expect(laptop.scales.y.min).toBeLessThan(0.25);
   expect(laptop.scales.y.max).toBeGreaterThan(70);
   expect(laptop.plugins.annotation.annotations).toMatchObject({ 'all cores': { xMin: 8 } });
@@ -72,6 +74,15 @@ test.for([
 ] as const)('labels %s', ([_, ys, middles]) => {
   const labels = ys.map((y) => ({ y, heightPx: 10 }));
   expect(spreadLabels(labels, 0, 100)).toEqual(middles);
+});
+
+test('a legend leaves out a series that has no bar', () => {
+  const series = [[{ name: 'tas', value: 5, low: null, high: null }], [null]].map((bars) => ({ style: {}, bars }));
+  const chart = groupedBars({ names: ['tas'], series, scale: { unit: 'ns', divisor: 1 }, title: [] });
+  const { options } = prepareChart({ ...chart }, () => '#000') as {
+    options: { plugins: { legend: { labels: { filter(item: object): boolean } } } };
+  };
+  expect([0, 1].map((datasetIndex) => options.plugins.legend.labels.filter({ datasetIndex }))).toEqual([true, false]);
 });
 
 test('the CSV of a curve has every point of every panel, and no formula', () => {

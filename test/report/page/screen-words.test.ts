@@ -1,5 +1,6 @@
 /** The page and the slide say what the screen says. */
 import { describe, expect, test } from 'vitest';
+import { html } from '../../../src/io/html/html.ts';
 import { barKey, tableBars } from '../../../src/report/charts/table-bars.ts';
 import { fastestText } from '../../../src/report/page/fastest.ts';
 import { FirstMention } from '../../../src/report/page/first-mention.ts';
@@ -77,6 +78,14 @@ test('the table of measurements has the value of each trial', () => {
   const record = run('ringbuf', ['one-at-a-time'], () => ({ ns: 100, noise: (block) => (block === 0 ? 2 : 1) }));
   const { text } = measurementsTable(summarize(record)[0], record, new FirstMention([]));
   expect(text).toMatch(/<td class="trials"><span>5\.00<\/span> <span>9\.99<\/span>/);
+});
+
+test('“Near and far” has the title of its table, and lists the trials as numbers', () => {
+  const [near, far] = [120, 480].map((ns) => ({ estimate: ns, trials: [ns, ns + 10] }));
+  const values = [{ name: 'tas', workload: '8 threads on 2 CPUs', unit: 'ns', near, far, isClear: true }];
+  const { text } = html`${renderNearAndFar({ sentence: 'It is slower.', values }, [60, 330], { title: 'Locks' })}`;
+  expect(text).toMatch(/<b>Locks<\/b>.*<b>8 threads on 2 CPUs<\/b>/s);
+  expect(text).toContain('tas, far</th><td class="trials"><span>480 ns</span> <span>490 ns</span>');
 });
 
 test('“Near and far” is left out if it has no picture', () => {

@@ -1,0 +1,74 @@
+/** A report's first screen, its tables on a phone, and the saving of its figures. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { createCanvas, loadImage } from '@napi-rs/canvas';
+import { parse } from 'csv-parse/sync';
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { writeWhole } from '../../src/io/write.ts';
+import { writeReport } from '../../src/report/page/write-report.ts';
+import { inventedScreen, MACHINES } from '../labs/invented-screens.ts';
+import { describeInBrowser, unfold, violationsOf } from './pages.ts';
+
+const LABS = ['ringbuf', 'locks', 'counters', 'barriers', 'speedup'];
+const WINDOW = { viewport: { width: 1280, height: 800 } };
+
+describeInBrowser('the figures of a report', ({ folder, visit }) => {
+  async function reportOf(lab: string, machine: keyof typeof MACHINES) {
+    const { record } = inventedScreen(lab, MACHINES[machine], (name, { threads }) => 100 * name.length + 20 * threads);
+    const path = join(folder(), `${lab}, ${machine}.json`);
+    writeWhole(path, '{}');
+    return { record, address: pathToFileURL(await writeReport(path, record)).href };
+  }
+
+  async function saved(page: Page, format: string): Promise<Buffer> {
+    const download = page.waitForEvent('download');
+    await page.getByText(`Save ${format}`).first().click();
+    return readFileSync(await (await download).path());
+  }
+
+  test.for(LABS.flatMap((lab) => [[lab, 'two CPUs'] as const, [lab, 'two L3 caches'] as const]))(
+    'the first screen of %s on %s has the picture, and then what to use',
+    async ([lab, machine]) => {
+      const { messages } = await visit((await reportOf(lab, machine)).address, WINDOW, async (page) => {
+        const picture = (await page.locator('figure').first().boundingBox())!;
+        const advice = (await page.locator('.advice').boundingBox())!;
+        expect(advice.y).toBeGreaterThanOrEqual(picture.y + picture.height);
+        expect(advice.y + advice.height).toBeLessThanOrEqual(WINDOW.viewport.height);
+      });
+      expect(messages).toEqual([]);
+    },
+  );
+
+  test('a curve is saved as a picture with its lines, and as CSV with its values', async () => {
+    const { record, address } = await reportOf('locks', 'two L3 caches');
+    const { messages } = await visit(address, WINDOW, async (page) => {
+      const image = await loadImage(await saved(page, 'PNG'));
+      const context = createCanvas(image.width, image.height).getContext('2d');
+      context.drawImage(image, 0, 0);
+      const { data } = context.getImageData(0, 0, image.width, image.height);
+      expect(data.some((red, at) => at % 4 === 0 && Math.abs(red - data[at + 2]) > 100)).toBe(true);
+
+      const [{ rows, columns }] = record.overview.tables;
+      const values = rows.flatMap(({ figures }) => figures.filter((_, at) => columns[at].threads));
+      const lines: Record<string, string>[] = parse(await saved(page, 'CSV'), { bom: true, columns: true });
+      expect(lines.map((line) => Number(line['M/s'])).sort()).toEqual(values.map((value) => value?.estimate).sort());
+    });
+    expect(messages).toEqual([]);
+  });
+
+  test('on a phone, a wide table says that it scrolls, and keeps its first column', async () => {
+    const { address } = await reportOf('locks', 'two L3 caches');
+    await visit(address, { viewport: { width: 400, height: 800 }, bypassCSP: true }, async (page) => {
+      await unfold(page);
+      const table = page.locator('.wide:has(.cases)').first();
+      expect(await table.evaluate((region) => getComputedStyle(region, '::before').content)).toContain('Scroll');
+      const head = table.locator('thead th').first();
+      const before = await head.boundingBox();
+      await table.evaluate((region) => region.scrollTo(region.scrollWidth, 0));
+      expect((await head.boundingBox())?.x).toBe(before?.x);
+      expect(await violationsOf(page)).toEqual([]);
+    });
+  });
+});
