@@ -105,10 +105,10 @@ test('a sweep of work has its curve as the slide, and does not say that more wor
   expect(screenFindings(record.overview).map(({ figure }) => figure.estimate)).toEqual([expect.closeTo(2)]);
 });
 
-test('a sweep of threads has its curve as the slide, even if the table shows one count', async () => {
+test('a sweep of threads has its curve as the slide', async () => {
   const words = 'locks --section threads --threads 1,2,3,4'.split(' ');
-  const { chart } = await renderReport(await experiment(words, (name) => (name === 'ticket' ? 900 : 100)), SOURCE);
-  expect(showsShape(chart!.chart)).toBe(true);
+  const { curves } = await renderReport(await experiment(words, (name) => (name === 'ticket' ? 900 : 100)), SOURCE);
+  expect(curves?.curves.panels[0].lines[0].points.map(({ count }) => count)).toEqual([1, 2, 3, 4]);
 });
 
 test('more work that makes a lock faster is stated', async () => {
