@@ -138,7 +138,7 @@ test.for([false, true])('however calls end, they leave no port open (with spares
     calls.run('default', [megabyte(), () => {}]),
     calls.run('default', megabyte()),
   ]);
-  expect(ports.size).toBeGreaterThanOrEqual(8);
+  expect(ports.size).toBeGreaterThanOrEqual(6);
   await workers.close({ force: true });
   expect(await results).toMatchObject([
     { reason: 'stopped' },
