@@ -1,5 +1,5 @@
 /**
- * Counts the callbacks and timers that a function's calls leave behind. Its hook slows every promise of the thread for good,
+ * Counts the timers and I/O requests that a function's calls leave behind. Its hook slows every promise of the thread for good,
  * so no timed thread may use it.
  */
 import { createHook } from 'node:async_hooks';
@@ -8,6 +8,8 @@ import { nowMs, realTimers } from '../../src/lab/harness/real-clock.ts';
 /** A slow job of the thread pool, such as hashing a password, calls back within this time. */
 const MAX_WAIT_MS = 500;
 const POLL_MS = 5;
+/** Ticks and microtasks run between the calls, and timers are counted by themselves. */
+const NO_REQUESTS = ['PROMISE', 'TickObject', 'Microtask', 'Timeout'];
 
 /** Nothing waits for an unreferenced timer, such as that of `AbortSignal.timeout`, and Node.js lists none. */
 function activeTimers(): number {
@@ -24,7 +26,7 @@ export class LeftCallbacks {
   #late: string[] | undefined;
   readonly #hook = createHook({
     init: (id, type) => {
-      if (this.#late || this.#served.has(type) || type === 'Timeout') return;
+      if (this.#late || this.#served.has(type) || NO_REQUESTS.includes(type)) return;
       this.#pending.set(type, (this.#pending.get(type) ?? new Set<number>()).add(id));
     },
     before: (id) => {
@@ -37,21 +39,16 @@ export class LeftCallbacks {
       }
     },
     destroy: (id) => this.#forget(id),
-    promiseResolve: (id) => this.#forget(id),
   }).enable();
 
   /** This is an upper bound. Counting the timers is too slow to do after each call. */
   get size(): number {
-    return this.#timers + this.callbacks;
-  }
-
-  get callbacks(): number {
-    return this.#sizeOf(() => true);
+    return this.#timers + this.requests;
   }
 
   /** The callbacks that may be work for the thread pool or the system. */
   get requests(): number {
-    return this.#sizeOf((type) => type !== 'PROMISE');
+    return this.#sizeOf(() => true);
   }
 
   get #timers(): number {
@@ -75,8 +72,8 @@ export class LeftCallbacks {
     const late: string[] = [];
     this.#late = late;
     const deadlineMs = nowMs() + MAX_WAIT_MS;
-    // A promise that nothing settles is no work, but a request is if another of its type has called back.
-    const running = (): number => this.#sizeOf((type) => type !== 'PROMISE' && late.includes(type));
+    // A request is still running if another of its type has called back.
+    const running = (): number => this.#sizeOf((type) => late.includes(type));
     do await new Promise((resolve) => realTimers.setTimeout(resolve, POLL_MS));
     while (this.requests > 0 && running() === 0 && nowMs() < deadlineMs);
     return late.length + running() + timers;

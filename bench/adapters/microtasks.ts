@@ -1,12 +1,7 @@
-/** Creating an object, such as a web stream, may queue a microtask that its caller cannot await. That is part of the call's cost. */
+/** A finished call may leave ticks and microtasks that its caller cannot await, as a stream does. They are part of its cost. */
 
 /** A user's file may install a fake one. */
 const { nextTick } = process;
-
-/** The microtasks of a function that returns no object are work that it has only started. An array may hold their promises. */
-export function mayLeaveMicrotasks(result: unknown): boolean {
-  return typeof result === 'object' && result !== null && !Array.isArray(result);
-}
 
 /** A tick that is queued from a microtask runs after all other microtasks, including those that they queue. */
 export function runMicrotasks(): Promise<void> {

@@ -2,12 +2,14 @@
 import { types } from 'node:util';
 import type { Peer, Words } from '../../src/contract.ts';
 import { ownValue, prototypeChain } from '../../src/io/own-data.ts';
+import { ExplainedError, type Reason, reason } from '../../src/io/reason.ts';
 import { nowMs } from '../../src/lab/harness/real-clock.ts';
 import type { Connection } from '../../src/user-modules/connection.ts';
+import { reasonOf } from '../../src/user-modules/error-reason.ts';
 import { messageOf, ROW_FAULT, SHARING_FAULT, TIME_CALL_ALONE } from '../../src/user-modules/thrown.ts';
 import { replaceFunction } from './call-loops.ts';
 import { LeftCallbacks } from './left-callbacks.ts';
-import { mayLeaveMicrotasks, runMicrotasks } from './microtasks.ts';
+import { runMicrotasks } from './microtasks.ts';
 import { onLostProperty, onUnsharedAtomics } from './misused-data.ts';
 import { hasThen, toNative } from './thenables.ts';
 import { calls } from './thread-call.ts';
@@ -25,20 +27,20 @@ const MIN_PILE = 100;
 
 const UNCONSUMED = `It returns an iterator that nothing consumes, so its work is never done. Consume it in the call: () => [...iterate()], or () => Array.fromAsync(iterate()) if it is async. ${TIME_CALL_ALONE}`;
 const PILES_UP =
-  'It only starts its work, and leaves callbacks or timers that pile up. Return a promise that settles when the work is done, as in () => new Promise((resolve) => start(resolve)), and clear any timer that is no longer needed. If the call only creates an object, return that.';
+  'It only starts its work, and leaves timers or I/O that pile up. Return a promise that settles when the work is done, as in () => new Promise((resolve) => start(resolve)), and clear any timer that is no longer needed.';
 
 /** What the calls have done with their data. These faults are thrown later, because the function might catch them. */
 let lostProperty: string | undefined;
 let unsharedAtomics: string | undefined;
 
-function fault(message: string): Error {
-  return new Error(message, { cause: ROW_FAULT });
+function fault(why: Reason | string): Error {
+  return new ExplainedError(why, { cause: ROW_FAULT });
 }
 
 async function rehearse(run: Run, shared: unknown, thread: number): Promise<unknown> {
   const { items } = calls.last;
   const left = new LeftCallbacks();
-  const isFull = (): boolean => left.requests >= MAX_REQUESTS || left.callbacks >= MAX_LEFT;
+  const isFull = (): boolean => left.requests >= MAX_REQUESTS;
   const endMs = nowMs() + MAX_MS;
   let [count, previous, result]: [number, unknown, unknown] = [0, undefined, undefined];
   let size = 0;
@@ -49,7 +51,7 @@ async function rehearse(run: Run, shared: unknown, thread: number): Promise<unkn
       previous = result;
       result = run(shared, thread);
       if (hasThen(result)) result = await awaited(result);
-      else if (mayLeaveMicrotasks(result)) await runMicrotasks();
+      await runMicrotasks();
       items?.(result, shared);
     }
     size = left.size;
@@ -70,7 +72,9 @@ function awaited(thenable: unknown): Promise<unknown> {
   if (types.isPromise(thenable)) return thenable;
   return Promise.resolve(thenable).catch((error) => {
     const [line] = messageOf(error).split('\n');
-    throw fault(`It returns a thenable, which was rejected with “${line}”. Remove that cause. ${TIME_CALL_ALONE}`);
+    throw fault(
+      reason`It returns a thenable, which was rejected with ${reasonOf(error, `“${line}”`)}. Remove that cause. ${TIME_CALL_ALONE}`,
+    );
   });
 }
 
@@ -98,7 +102,7 @@ async function attach(words: Words, connection: unknown): Promise<void> {
     const result = await rehearse(run, shared, thread).finally(() => {
       if (lostProperty) throw fault(lostProperty); // it is the cause of any other error
     });
-    if (unsharedAtomics) throw new Error(unsharedAtomics, { cause: SHARING_FAULT });
+    if (unsharedAtomics) throw new ExplainedError(unsharedAtomics, { cause: SHARING_FAULT });
     return result;
   });
 }

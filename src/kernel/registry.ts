@@ -6,6 +6,7 @@ import { pathToFileURL } from 'node:url';
 import type { AnySubject, Kind, Legend, Params, ScenarioSpec } from '../contract.ts';
 import { MAX_SOURCE_BYTES } from '../io/limits.ts';
 import { PROJECT } from '../io/paths.mjs';
+import type { Reason } from '../io/reason.ts';
 import { requireSize } from '../io/user-file.ts';
 import { acceptIfAnswer } from './accept-answer.ts';
 import { completeDescriptor } from './descriptor-defaults.ts';
@@ -28,7 +29,7 @@ export interface Found<Spec> {
   /** For a user's scenario: whether `setup` returns shared memory with its first parameters. */
   readonly sharesMemory?: boolean;
   /** For a user's scenario: returns why it cannot be measured truthfully with these parameters, before any is tried. */
-  readonly faultIn?: (cases: readonly Params[], signal: AbortSignal) => Promise<string | undefined>;
+  readonly faultIn?: (cases: readonly Params[], signal: AbortSignal) => Promise<RowFaults>;
   /** A likely cause and its remedy, for the message about a thread that hangs. */
   readonly hangHint?: string;
 }
@@ -225,4 +226,10 @@ function byKindFamilyYear(a: FoundSubject, b: FoundSubject): number {
   const key = ({ spec }: FoundSubject) =>
     `${Object.keys(KINDS).indexOf(spec.kind)}/${spec.peer ? 1 : 0}/${spec.family}/${Math.min(...spec.sources.map((s) => s.year))}/${spec.name}`;
   return key(a) < key(b) ? -1 : 1;
+}
+
+/** Why the cases of a user's row fail, by their number of threads. */
+export interface RowFaults {
+  readonly oneThread?: Reason | undefined;
+  readonly severalThreads?: Reason | undefined;
 }

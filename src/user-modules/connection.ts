@@ -11,6 +11,7 @@ import {
 } from './adapter.ts';
 import type { Differences, Kinds } from './copies.ts';
 import { load } from './load.ts';
+import { withOpenedObjects } from './opener.ts';
 import type { AssignedPort } from './ports.ts';
 import type { Prepared } from './prepare.ts';
 import { type Scenario, scenarioNamed } from './scenario.ts';
@@ -58,6 +59,7 @@ export async function loadInWorker(prepared: Prepared): Promise<{ readonly expor
 }
 
 export async function openConnection(connection: Connection): Promise<{ kind: AdapterKind; opened: Methods }> {
-  const adapter = adapterNamed((await loadInWorker(connection.prepared)).exports, connection);
+  const { exports } = await loadInWorker(connection.prepared);
+  const adapter = await withOpenedObjects(adapterNamed(exports, connection), connection.prepared);
   return { kind: adapter.kind, opened: adapter.open(connection.shared, connection.options) as Methods };
 }

@@ -7,6 +7,8 @@ import { sharedRanges } from '../machine/memory/shared-ranges.ts';
 /** Parts of the data. They stay its parts if both are cloned together. */
 export interface Kinds {
   readonly buffers: readonly object[];
+  /** These have a null prototype. */
+  readonly dictionaries: readonly object[];
   readonly frozen: readonly object[];
 }
 
@@ -59,29 +61,29 @@ export function kindsOf(parts: Parts): Kinds {
   const all = [...parts.keys()];
   return {
     buffers: all.filter((part) => Object.getPrototypeOf(part) === Buffer.prototype),
+    dictionaries: all.filter((part) => Object.getPrototypeOf(part) === null),
     frozen: all.filter((part) => Object.isFrozen(part)),
   };
 }
 
-export function restoreKinds({ buffers, frozen }: Kinds): void {
+export function restoreKinds({ buffers, dictionaries, frozen }: Kinds): void {
   for (const buffer of buffers) Object.setPrototypeOf(buffer, Buffer.prototype);
+  for (const dictionary of dictionaries) Object.setPrototypeOf(dictionary, null);
   for (const part of frozen) Object.freeze(part);
 }
 
-/** @param source - that of the user's files. */
-export function differencesOf(parts: Parts, source: string): Differences {
+export function differencesOf(parts: Parts): Differences {
   // An instance with shared memory can come from nowhere else, so its threads open it themselves, with all its parts.
   const opened: string[] = [];
   const classes = new Map<unknown, Loss | undefined>(
-    [Object, Array, Buffer].map((type) => [type.prototype, undefined]),
+    [null, Object.prototype, Array.prototype, Buffer.prototype].map((kept) => [kept, undefined]),
   );
   const losses: Loss[] = [];
   for (const [part, path] of parts) {
     if (opened.some((owner) => path.startsWith(owner))) continue;
     const prototype = Object.getPrototypeOf(part);
-    if (prototype === null)
-      return { fault: `${path} has a null prototype, but a thread’s copy is a plain object.`, losses };
-    const getter = prototype === Object.prototype && Object.keys(part).find((key) => isAccessor(part, key));
+    const isPlain = prototype === Object.prototype || prototype === null;
+    const getter = isPlain && Object.keys(part).find((key) => isAccessor(part, key));
     if (getter) return { fault: `${path}.${getter} is a getter, but a thread’s copy has only its value.`, losses };
     if (!classes.has(prototype)) {
       const isCollection = types.isMap(part) || types.isSet(part);
@@ -92,8 +94,6 @@ export function differencesOf(parts: Parts, source: string): Differences {
       }
       const lost = lostPrototypes(part);
       const [className] = lost.map(nameOfClass);
-      if (lost.some((owner) => source.includes(`instanceof ${nameOfClass(owner)}`)))
-        return { fault: `${path} is an instance of ${className}, but a thread’s copy is not.`, losses };
       const keys = lost.flatMap(Reflect.ownKeys).map(String);
       const loss = keys.some((key) => key !== 'constructor') ? { parts: [], path, keys, className } : undefined;
       classes.set(prototype, loss);

@@ -2,6 +2,7 @@
 
 import { fileURLToPath } from 'node:url';
 import { MessageChannel, type MessagePort, receiveMessageOnPort, type Worker } from 'node:worker_threads';
+import { ExplainedError, type Reason, reason } from '../io/reason.ts';
 import { ContractError } from '../kernel/registry.ts';
 import { runningTime } from '../machine/threads/running-time.ts';
 import type { CreateOptions } from './adapter.ts';
@@ -26,7 +27,7 @@ export interface Request {
   readonly exportName: string;
 }
 
-export type Reply = Created | { readonly failure: string };
+export type Reply = Created | { readonly failure: Reason };
 export type Creator = (options: Request['options'], exportName?: string) => Created;
 
 const TIMEOUT_MS = 20_000;
@@ -40,28 +41,28 @@ const POLL_MS = 100;
 export async function startCreator(source: AdapterSource): Promise<Creator> {
   let thread = new CreatorThread(source);
   const failure = await thread.loaded;
-  if (failure) throw new ContractError(`${fileURLToPath(source.prepared.url)} cannot be used: ${failure}`);
+  if (failure) throw new ContractError(`${fileURLToPath(source.prepared.url)} cannot be used: ${failure.text}`);
   const method = source.isScenario ? 'setup()' : 'create()';
   const hanging = new Set<string>();
   return (options, exportName = 'default') => {
     if (!hanging.has(exportName)) {
       const reply = thread.ask({ options, exportName });
       if (reply && 'shared' in reply) return reply;
-      if (reply) throw new Error(`${method} failed: ${reply.failure}`);
+      if (reply) throw new ExplainedError(reason`${method} failed: ${reply.failure}`);
       hanging.add(exportName);
       thread = new CreatorThread(source); // for the file's other scenarios
     }
-    throw new Error(`The module has failed: ${method} takes over ${TIMEOUT_MS / 1000} s.`);
+    throw new ExplainedError(`The module has failed: ${method} takes over ${TIMEOUT_MS / 1000} s.`);
   };
 }
 
 class CreatorThread {
   /** Resolves when the module has loaded, or with the reason why it has not. */
-  readonly loaded: Promise<string | undefined>;
+  readonly loaded: Promise<Reason | undefined>;
   readonly #worker: Worker;
   readonly #port: MessagePort;
   readonly #replies = new Int32Array(new SharedArrayBuffer(4));
-  #failure: string | undefined;
+  #failure: Reason | undefined;
 
   constructor(source: AdapterSource) {
     const { port1, port2: port } = new MessageChannel();
@@ -72,20 +73,22 @@ class CreatorThread {
       execArgv: ['--no-warnings', ...conditionFlags()],
     });
     this.#worker = worker;
-    this.loaded = new Promise<string | undefined>((resolve) => {
-      const fail = (reason: string): void => {
-        this.#failure ??= reason;
-        resolve(reason);
+    this.loaded = new Promise<Reason | undefined>((resolve) => {
+      const fail = (failure: Reason): void => {
+        this.#failure ??= failure;
+        resolve(failure);
       };
       worker.once('message', () => resolve(undefined));
       worker.on('error', (error) => fail(threadFailure(error)));
-      worker.on('exit', () => fail(loadFailure('It ends the thread that loads it', source.prepared).message));
+      worker.on('exit', () =>
+        fail(loadFailure(new ExplainedError('It ends the thread that loads it'), source.prepared).crosscoreReason),
+      );
     }).finally(() => worker.unref());
   }
 
   /** Without a reply in time, it ends the thread and returns `undefined`. */
   ask(request: Request): Reply | undefined {
-    if (this.#failure !== undefined) throw new Error(`The module has failed: ${this.#failure}`);
+    if (this.#failure !== undefined) throw new ExplainedError(reason`The module has failed: ${this.#failure}`);
     this.#port.postMessage(request);
     for (const ranMs = runningTime(2 * POLL_MS); ranMs() <= TIMEOUT_MS; ) {
       const seen = Atomics.load(this.#replies, 0); // [acquire] before the port is read; pairs with the worker's add

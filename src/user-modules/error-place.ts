@@ -10,7 +10,8 @@ export const FRAME = /^\s+at (?:.*? \((?=.*\)$)|async )?(.+):(\d+):\d+\)?$/;
 
 /** The error's message, with the innermost place in a user's file: `bad state (my-lock.js:10)`. */
 export function withPlace(error: unknown, message: string = messageOf(error)): string {
-  const stack = String((error as Error)?.stack);
+  // A message may quote the stack trace of another process.
+  const stack = String((error as Error)?.stack).replace(`: ${messageOf(error)}`, '');
   for (const frame of stack.split('\n')) {
     const [, file = '', line] = FRAME.exec(frame) ?? [];
     const path = file.startsWith('file:') ? fileURLToPath(file) : file;

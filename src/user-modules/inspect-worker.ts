@@ -9,12 +9,13 @@ import { asyncMethods } from './async-methods.ts';
 import { capturedMemory } from './captured-memory.ts';
 import { withPlace } from './error-place.ts';
 import { load } from './load.ts';
+import { openerFor, withOpenedObjects } from './opener.ts';
 import { type Scenario, scenariosIn } from './scenario.ts';
 import { type Host, type Inspected, inspectExports, type ScenarioShape } from './shape.ts';
 import { sharesState } from './shares-state.ts';
 import { thrownText } from './thrown.ts';
 
-const HOST: Host = {
+const HOST: Omit<Host, 'openObjects'> = {
   clone(value) {
     const copy = structuredClone(value);
     return { copy, hasSharedMemory: sharedRanges(copy).length > 0 };
@@ -32,9 +33,10 @@ const inspected = await load(prepared)
 port.postMessage({ inspected });
 
 async function inspect(exports: unknown): Promise<Inspected | string[] | { sharesState: boolean }> {
-  if (probe === 'async-methods') return asyncMethods(adapterIn(exports), shape);
-  if (probe === 'two-instances') return { sharesState: await sharesState(adapterIn(exports), shape) };
-  const found = inspectExports(exports, HOST);
+  if (probe === 'async-methods') return asyncMethods(await withOpenedObjects(adapterIn(exports), prepared), shape);
+  if (probe === 'two-instances')
+    return { sharesState: await sharesState(await withOpenedObjects(adapterIn(exports), prepared), shape) };
+  const found = inspectExports(exports, { ...HOST, openObjects: await openerFor(prepared) });
   if (!('scenarios' in found)) return found;
   const scenarios: ScenarioShape[] = [];
   const byName = scenariosIn(exports);
@@ -43,5 +45,5 @@ async function inspect(exports: unknown): Promise<Inspected | string[] | { share
     // Data that defeats it, such as a very long linked list, must not end the run.
     scenarios.push({ ...scenario, captured: await capturedMemory(threads, prepared).catch(() => []) });
   }
-  return { scenarios };
+  return { ...found, scenarios };
 }

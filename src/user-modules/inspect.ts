@@ -11,7 +11,7 @@ import { type AdapterKind, GUIDE, type MethodName, type Shape } from './adapter.
 import { CHECKER_LIMITS } from './checker-limits.ts';
 import { conditionFlags } from './conditions.ts';
 import { buildErrors, type Prepared, prepare } from './prepare.ts';
-import type { Inspected, ScenarioShape } from './shape.ts';
+import type { Heading, Inspected, ScenarioShape } from './shape.ts';
 import { startThread } from './start-thread.ts';
 import { thrownText } from './thrown.ts';
 
@@ -43,6 +43,7 @@ export interface FoundAdapter<Kind = AdapterKind> extends Found {
 
 export interface FoundScenarios extends Found {
   readonly scenarios: readonly ScenarioShape[];
+  readonly heading?: Heading;
 }
 
 const EXTENSION = /\.[cm]?[jt]sx?$/;

@@ -1,6 +1,8 @@
 /** Message ports in the result of `setup`. A port cannot be cloned, so each is transferred to one thread. */
+
 import { MessagePort } from 'node:worker_threads';
 import { ownEntries } from '../io/own-data.ts';
+import { ExplainedError } from '../io/reason.ts';
 
 /** Where a port is. A structured clone of this and the data together keeps `holder` a part of the data. */
 export interface PortPlace {
@@ -48,7 +50,7 @@ export function assignPorts(places: readonly PortPlace[], threads: number): Assi
 export function restorePorts(assigned: readonly AssignedPort[]): void {
   for (const { holder, key, port, owner } of assigned) {
     const get = (): never => {
-      throw new Error(
+      throw new ExplainedError(
         `The port '${key}' belongs to thread ${owner}. Thread 0 gets the first port that setup() returns, and thread 1 the second`,
       );
     };

@@ -1,6 +1,7 @@
 /** A user's own program for the model checker (docs/guide/own-code.md) or a lab (docs/guide/experiments.md). */
 import { types } from 'node:util';
 import { collectionEntries, functionSource, ownEntries, ownValue } from '../io/own-data.ts';
+import { distinctName } from './distinct-name.ts';
 
 interface ScenarioOptions {
   /** `true`: a `waitAsync` may stay pending after its value has changed, as the loser of a `Promise.race` does. */
@@ -65,7 +66,7 @@ export function scenariosIn(exports: unknown): Map<string, Scenario | MainScenar
   for (const [path, value] of groups) {
     if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value) || seen.has(value)) continue;
     seen.add(value);
-    const name = path.replace(/^default\./, '');
+    const name = distinctName(path.replace(/^default\./, ''), (other) => found.has(other) || incomplete.has(other));
     const threads = ownValue(value, 'threads');
     if (Array.isArray(threads) && ownEntries(threads).some(([, run]) => typeof run === 'function')) {
       found.set(name, value);

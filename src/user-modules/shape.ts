@@ -2,7 +2,8 @@
 
 import { types } from 'node:util';
 import { listed } from '../io/counted.ts';
-import { ownEntries } from '../io/own-data.ts';
+import { ownEntries, ownValue } from '../io/own-data.ts';
+import { printable } from '../io/printable.ts';
 import {
   type Adapter,
   adapterIn,
@@ -53,9 +54,15 @@ export interface ScenarioShape {
   readonly captured?: readonly string[];
 }
 
+/** What a file with scenarios says about itself. */
+export interface Heading {
+  readonly title?: string | undefined;
+  readonly question?: string | undefined;
+}
+
 export type Inspected =
   | { readonly shape: Shape }
-  | { readonly scenarios: readonly ScenarioShape[] }
+  | { readonly scenarios: readonly ScenarioShape[]; readonly heading?: Heading }
   | {
       readonly complaints: readonly string[];
       /** It has no part of an adapter. */
@@ -66,6 +73,8 @@ export type Inspected =
 export interface Host {
   /** Makes a structured clone. */
   clone(value: unknown): { readonly copy: unknown; readonly hasSharedMemory: boolean };
+  /** Replaces the library's objects in the clone of `original` by this thread's handles. */
+  openObjects(clone: unknown, original: unknown): unknown;
   /** Adds the place in the user's code at which the error was thrown. */
   withPlace(error: unknown, message: string): string;
 }
@@ -75,6 +84,8 @@ const IGNORED_MAIN: IgnoredKey = {
   key: 'main',
   remedy: 'Only explore runs main(). To time it, write { setup, threads }.',
 };
+const LAB_NEEDS_CHECKOUT =
+  'It is a LabSpec, which runs only in a checkout of crosscore, as labs/NAME/lab.ts. In your own project, write the lab as a file of scenarios: see docs/guide/teaching.md.';
 const KINDS = Object.keys(KIND_METHODS);
 const CONSUMER_METHODS: readonly MethodName[] = ['pop', 'tryPop', 'popMany'];
 
@@ -82,6 +93,8 @@ export function inspectExports(exports: unknown, host: Host): Inspected {
   const adapter = adapterIn(exports);
   if ('sizeWords' in adapter)
     return { complaints: ['It is an algorithm in the kernel dialect: name it, and pass its file with --also.'] };
+  if (Array.isArray(ownValue(adapter, 'sections')) && typeof ownValue(adapter, 'threads') === 'function')
+    return { complaints: [LAB_NEEDS_CHECKOUT] };
   return inspectScenarios(exports) ?? inspectAdapter(adapter, exports, host);
 }
 
@@ -98,7 +111,16 @@ export function inspectScenarios(exports: unknown): Inspected | undefined {
   if (complaints.length > 0) return { complaints };
   const declared = scenarios.flatMap(([, one]) => (isMainScenario(one) ? [] : Object.keys(paramsOf(one))));
   const options = [...new Set([...declared, 'threads'])];
-  return { scenarios: scenarios.map(([name, one]) => shapeOf(name, one, exports as object, options)) };
+  return {
+    scenarios: scenarios.map(([name, one]) => shapeOf(name, one, exports as object, options)),
+    heading: { title: exportedText(exports, 'title'), question: exportedText(exports, 'question') },
+  };
+}
+
+/** Node.js detects only some of the names in `module.exports = { … }`, which is also the default export. */
+function exportedText(exports: unknown, name: string): string | undefined {
+  const text = ownValue(exports, name) ?? ownValue(ownValue(exports, 'default'), name);
+  return (typeof text === 'string' && printable(text.replaceAll(/\s+/g, ' ').trim())) || undefined;
 }
 
 function shapeOf(
@@ -180,7 +202,7 @@ function inspectAdapter(adapter: Adapter, exports: unknown, host: Host): Inspect
   if (created === undefined || typeof adapter.open !== 'function') return { complaints };
   const { shared, notShared } = cloned(created, host, adapter.sharedMemory !== false);
   const open = (options: Omit<OpenOptions, keyof typeof OPTIONS>) =>
-    call('open()', () => adapter.open(shared, { ...OPTIONS, ...options }));
+    call('open()', () => adapter.open(host.openObjects(shared, created), { ...OPTIONS, ...options }));
   const first = open({ thread: 0, ...(kind === 'queue' && { role: 'producer' }) });
   const second = first && kind === 'queue' ? open({ thread: 1, role: 'consumer' }) : first;
   if (!first || !second || !KINDS.includes(kind))

@@ -1,5 +1,6 @@
 /** A user's code may throw any value, and many libraries have error classes that do not extend `Error`. */
 import { inspect, types } from 'node:util';
+import { ownValue, prototypeChain } from '../io/own-data.ts';
 
 /** The `cause` of an error whose message says why a row cannot be measured truthfully. */
 export const ROW_FAULT = 'crosscore.row-fault';
@@ -24,12 +25,13 @@ export function thrownText(thrown: unknown): string {
   return types.isNativeError(thrown) && thrown.message ? String(thrown) : messageOf(thrown);
 }
 
-/** Returns an error that keeps its message, stack and code when Node.js copies it to the main thread. */
-export function asPlainError(thrown: unknown): Error {
-  const { stack, code, cause } = Object(thrown);
-  return Object.assign(
-    new Error(messageOf(thrown), cause === ROW_FAULT || cause === SHARING_FAULT ? { cause } : {}),
-    typeof stack === 'string' && { stack },
-    typeof code === 'string' && { code },
-  );
+/** Returns all that a shared file says about a thrown value: its class, and its code if that is a single word. */
+export function classAndCode(thrown: unknown): string {
+  if (Object(thrown) !== thrown) return `a thrown ${typeof thrown}`;
+  const chain = prototypeChain(thrown);
+  const classNames = chain.slice(1).map((prototype) => ownValue(ownValue(prototype, 'constructor'), 'name'));
+  const className = classNames.find((name) => typeof name === 'string' && name !== '') ?? 'Object';
+  const code = ownValue(thrown, 'code');
+  const hasCode = Number.isInteger(code) || (typeof code === 'string' && /^\w+$/.test(code));
+  return hasCode ? `${className} [${code}]` : `${className}`;
 }

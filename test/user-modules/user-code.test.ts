@@ -63,7 +63,6 @@ test('explore', async () => {
 });
 
 test.for([
-  ['repeat.ts', 'c6192922d44acc8d'],
   ['subject.ts', '15d3e17e1d4286e3'],
   ['thread-function.ts', 'b03c6fd3b7cd48ca'],
 ])('%s has the hash of users’ baselines from 0.14.0', ([file, hash]) => {

@@ -79,6 +79,8 @@ export interface Failure {
   readonly kind: FailureKind;
   /** One sentence: the violated property, and where. */
   readonly sentence: string;
+  /** Takes the place of a sentence that quotes a user's error in shared files. */
+  readonly publicSentence?: string;
   /** A scenario's `after` has thrown. */
   readonly isInAfter?: true;
   /** How to opt out, if correct code can fail in this way. */

@@ -18,7 +18,8 @@ const MOST_CHARACTERS = 34;
 export const DIAGRAM_SHEET = new URL('space-time.css', import.meta.url);
 
 /** @param title "mcs: 3 threads × 1 section". */
-export function spaceTimeDiagram(title: string, failure: Failure): string {
+export function spaceTimeDiagram(title: string, found: Failure): string {
+  const failure = { ...found, sentence: found.publicSentence ?? found.sentence };
   const body = html`<header><h1>${title}</h1><p>${failure.sentence}</p></header>
 <main>${executionDiagram(failure)}
 <section><h2>As text</h2><pre tabindex="0">${failureText(failure, 6 + 34 * failure.ends.length).join('\n')}</pre></section></main>`;

@@ -1,5 +1,7 @@
 /** Explains a replayed run of a user's module that has failed. */
+
 import { listed } from '../../io/counted.ts';
+import { type Reason, reason } from '../../io/reason.ts';
 import type { Failure } from '../explore/exploration.ts';
 import { OP } from '../explore/thread-code.ts';
 import type { Replayed } from './check.ts';
@@ -10,7 +12,7 @@ import type { ModuleProgram } from './module-program.ts';
 import { DATA_BUFFER } from './programs/program.ts';
 import { placeText, type Row, TraceSteps, writes } from './trace-steps.ts';
 
-type Diagnosis = Pick<Failure, 'kind' | 'sentence' | 'culprits' | 'hint' | 'isInAfter'>;
+type Diagnosis = Pick<Failure, 'kind' | 'sentence' | 'publicSentence' | 'culprits' | 'hint' | 'isInAfter'>;
 
 /** If threads only time out and retry, this many steps are shown after the last write. */
 const SHOWN_RETRIES = 12;
@@ -78,8 +80,14 @@ function diagnose(replayed: Replayed, trace: TraceSteps, program: ModuleProgram)
       thread.id === 0 && log.some((one) => one.step?.kind === 'idle' && one.response === eventOf(LAST_TASK, 0));
     const who = isAfter ? 'after()' : lane >= 0 ? `Thread ${lane}` : 'The main thread';
     const where = step.value === HANGS ? atAwaits(thread, trace) : at(step, trace);
-    const sentence = `${who}${where} ${String(step.detail).trim()}`;
-    return { kind: 'invariant', sentence, culprits, ...(isAfter && step.value !== HANGS && { isInAfter: true }) };
+    const { text, publicText } = reason`${who}${where} ${step.detail as Reason}`;
+    return {
+      kind: 'invariant',
+      sentence: text.trim(),
+      publicSentence: publicText,
+      culprits,
+      ...(isAfter && step.value !== HANGS && { isInAfter: true }),
+    };
   }
   if (machine.memory.racesWith >= 0) return race(replayed, trace, program);
   if (machine.threads.every(isDone))

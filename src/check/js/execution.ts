@@ -2,7 +2,10 @@
  * One execution of a thread's code, from its start, with fresh modules. JavaScript cannot suspend a synchronous call, so
  * an execution that is no longer needed is abandoned: from then on, each of its operations and loop iterations throws.
  */
+
 import { inspect } from 'node:util';
+import { reason } from '../../io/reason.ts';
+import { classAndCode } from '../../user-modules/thrown.ts';
 import { requireStackSpace } from './call-depth.ts';
 import type { Feature } from './features.ts';
 import { LIMIT, MAX_THREADS, NOTIFIED, type Operation, POLLED, readEvent, type Step, TIMES_OUT } from './history.ts';
@@ -195,10 +198,13 @@ export class Execution {
   fail(error: unknown): void {
     if (this.isAbandoned) return;
     const gap = gapBehind(error);
-    const detail = gap ?? `throws ${errorText(error)}`;
     this.thrown = error;
     const isTimeout = error instanceof Error && 'code' in error && error.code === 'ERR_CROSSCORE_TIMEOUT';
-    this.#respond(gap ? { kind: 'giveUp', detail } : { kind: 'fail', value: isTimeout ? TIMES_OUT : 0, detail }, false);
+    if (gap) this.#respond({ kind: 'giveUp', detail: gap }, false);
+    else {
+      const detail = reason`throws ${{ text: errorText(error), publicText: classAndCode(error) }}`;
+      this.#respond({ kind: 'fail', value: isTimeout ? TIMES_OUT : 0, detail }, false);
+    }
     this.isAbandoned = true;
   }
 

@@ -17,6 +17,7 @@ import { loaderOf } from './modules/loader.ts';
 import { Sources } from './modules/sources.ts';
 import { clone } from './node/clone.ts';
 import { MessagePort, unpack } from './node/ports.ts';
+import { ObjectOpener } from './open-objects.ts';
 import { skip } from './programs/program.ts';
 import { withoutInstrumentation } from './rewrite.ts';
 import { running } from './running.ts';
@@ -37,6 +38,11 @@ const HOST: Host = {
       hasSharedMemory ||= part instanceof SharedBuffer || viewBehind(part) !== undefined;
     });
     return { copy, hasSharedMemory };
+  },
+  openObjects(copy, original) {
+    const opener = new ObjectOpener();
+    opener.register(original);
+    return opener.open(copy);
   },
   withPlace(error, message) {
     running().giveUpIfNotModelled(error);

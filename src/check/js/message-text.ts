@@ -1,5 +1,7 @@
 /** Describes the steps of a trace that involve ports and workers. */
+
 import { inspect } from 'node:util';
+import { classAndCode } from '../../user-modules/thrown.ts';
 import type { Mailboxes, Message } from './mailboxes.ts';
 import { clone, PortInTransit } from './node/clone.ts';
 import { withoutInstrumentation } from './rewrite.ts';
@@ -39,7 +41,7 @@ export function messageText(
 
 function sentText({ event, value }: Message): string | undefined {
   if (event === 'output') return `prints ${outputText(value)}`;
-  if (event === 'error') return `throws ${valueText((value as unknown[])[0])}`;
+  if (event === 'error') return `throws ${classAndCode((value as unknown[])[0])}`;
   return event === 'message' ? `posts ${valueText(value)}` : undefined;
 }
 

@@ -16,7 +16,6 @@ import { cleanRunsText, countOf } from '../../check/js/clean-runs.ts';
 import { MIN_PREEMPTIONS, type ModuleOptions } from '../../check/js/module-options.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { counted } from '../../io/counted.ts';
-import { withPublicSentence } from '../../io/public-text.ts';
 import { writePage } from '../../io/write-page.ts';
 import { findModule, isModulePath, refusal, refuseNearMiss } from '../../user-modules/inspect.ts';
 import { type Arguments, wholeNumber } from '../terminal/arguments.ts';
@@ -100,7 +99,7 @@ export async function exploreModule(args: Arguments, seed: number, diagram: stri
     output.line(
       commandLine('explore', replayArguments(pathFor(found.path), found, program, options, failure.schedule)),
     );
-    if (diagram) writePage(diagram, spaceTimeDiagram(`${found.name}: ${program}`, withPublicSentence(failure)));
+    if (diagram) writePage(diagram, spaceTimeDiagram(`${found.name}: ${program}`, failure));
     output.line(diagram ? `Diagram: ${diagram}` : 'Add --html trace.html for a diagram.');
   } else if (diagram) output.line(`No failure: ${diagram} was not written.`);
   if (schedule && explorations[0]?.verdict === 'sampled') paragraph(output, 'This execution does not fail.');

@@ -5,7 +5,6 @@ import { dirname } from 'node:path';
 import { type Answer, examineAll } from '../../check/examine-all.ts';
 import { spaceTimeDiagram } from '../../check/explore/space-time.ts';
 import { PROGRAM_TIMEOUT_MS, TIMEOUT_MS, TIMERS_MS } from '../../check/js/module-options.ts';
-import { withPublicSentence } from '../../io/public-text.ts';
 import { writePage } from '../../io/write-page.ts';
 import { isModulePath } from '../../user-modules/inspect.ts';
 import { type Arguments, type Flags, seedOf } from '../terminal/arguments.ts';
@@ -123,7 +122,7 @@ async function run(args: Arguments): Promise<number> {
 function writeDiagram(output: Output, path: string, explored: readonly Explored[]): void {
   for (const { subject, planned, answer } of explored) {
     if ('refused' in answer || !answer.exploration.failure) continue;
-    const failure = withPublicSentence(answer.exploration.failure);
+    const { failure } = answer.exploration;
     writePage(path, spaceTimeDiagram(`${subject.spec.name}: ${planned.program.name}`, failure));
     output.line(`Diagram: ${path}`);
     return;

@@ -13,7 +13,6 @@ import { type JudgeOptions, judge } from '../../course/judge.ts';
 import type { Judgement } from '../../course/judgement.ts';
 import { coursePage, type Link } from '../../course/page.ts';
 import type { Workspace } from '../../course/workspace.ts';
-import { withPublicSentence } from '../../io/public-text.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import { readText } from '../../io/user-file.ts';
 import { writePage } from '../../io/write-page.ts';
@@ -125,8 +124,7 @@ function writeStagesPage({ found, next }: Judged, judgement: Judgement, command:
     next: next ? handoutLink(next, folder) : null,
     play: play ? { title: 'Step through it, and try other orders', href: hrefOf(play, folder) } : null,
   };
-  const results = judgement.results.map((result) => ({ ...result, outcome: withPublicSentence(result.outcome) }));
-  writePage(path, coursePage({ ...judgement, results, exercise: found.exercise, command, ...links }));
+  writePage(path, coursePage({ ...judgement, exercise: found.exercise, command, ...links }));
   return path;
 }
 

@@ -1,7 +1,7 @@
 import { isAbsolute } from 'node:path';
 import { commandLine } from '../../io/command-line.ts';
+import { publicPath } from '../../io/public-text.ts';
 import { shellWord } from '../../io/shell-word.ts';
-import { publicPath } from '../../results/format/stored-command.ts';
 import type { Arguments, Flags } from '../terminal/arguments.ts';
 import { toCaller } from '../terminal/caller-folder.ts';
 

@@ -1,13 +1,12 @@
 /** Writes the page and the trace of a profile. */
 
 import { basename, join } from 'node:path';
-import { publicText } from '../../io/public-text.ts';
 import { WriteFailed, writeWhole } from '../../io/write.ts';
 import { writePage } from '../../io/write-page.ts';
 import { createRunId } from '../../lab/measure/run-id.ts';
 import type { Timeline } from '../../profile/analyse/timeline.ts';
 import type { ProgramProfile } from '../../profile/profile.ts';
-import { renderProfile } from '../../profile/report/page.ts';
+import { commandOf, renderProfile } from '../../profile/report/page.ts';
 import { traceChunks } from '../../profile/report/trace.ts';
 import { toCaller } from '../terminal/caller-folder.ts';
 import type { Output } from '../terminal/output.ts';
@@ -29,7 +28,7 @@ export function save(
     files.page = page;
     output.line(`Page:  ${toCaller(page)}`);
     if (timeline === null) return files;
-    writeWhole(trace, traceChunks(timeline, publicText(profile.command.join(' '))));
+    writeWhole(trace, traceChunks(timeline, commandOf(profile)));
     files.trace = trace;
     output.line(`Trace: ${toCaller(trace)}`);
   } catch (error) {

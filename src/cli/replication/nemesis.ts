@@ -2,7 +2,6 @@
 
 import { join } from 'node:path';
 import { commandLine } from '../../io/command-line.ts';
-import { withPublicSentence } from '../../io/public-text.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import { writePage } from '../../io/write-page.ts';
 import { failurePage, faultLines } from '../../nemesis/page.ts';
@@ -127,8 +126,7 @@ function report(output: Output, task: Task, found: Search, folder: string): Verd
   if (failure?.shrunk) {
     const title = `${name}${bug ? ` with the bug ${bug.name}` : ''} fails with seed ${failure.seed}`;
     page = join(writableFolder(folder), `${name}${bug ? `-${bug.name}` : ''}-${failure.seed}.html`);
-    const shrunk = { ...failure.shrunk, failure: withPublicSentence(failure.shrunk.failure) };
-    writePage(page, failurePage(title, shrunk, publicCommand(commandOf(failure))));
+    writePage(page, failurePage(title, failure.shrunk, publicCommand(commandOf(failure))));
     output.line(`Diagram: ${toCaller(page)}`);
   }
   output.event('protocol', {

@@ -55,8 +55,16 @@ async function report(path: string, file: ResultFile, headlines?: Headlines, ind
   const runs = await Promise.all(
     labsAtOneDistance(file.runs).map((run) => reconcluded(shareable(run)).then(withTrafficAtDistance)),
   );
+  printHiddenReasons(path, file);
   headlines?.set(path, new Map(runs.map(({ lab, headline }) => [lab.name, headline])));
   return writeReport(path, file.suite ? { ...file.suite, runs } : runs[0], indexFolder);
+}
+
+/** The pages of a file from an earlier release leave out why its cases failed. */
+function printHiddenReasons(path: string, { runs }: ResultFile): void {
+  const failed = runs.flatMap(({ cells }) => cells.filter(({ publicError }) => publicError !== undefined));
+  for (const line of new Set(failed.map(({ subject, error }) => `${subject} failed: ${error}`)))
+    process.stderr.write(`${printable(`${toCaller(path)}: ${line}`)}\n`);
 }
 
 /** @returns whether all pages were written. */

@@ -4,15 +4,15 @@
  */
 import { readFileSync } from 'node:fs';
 import { registerHooks, stripTypeScriptTypes } from 'node:module';
-// A user's file may replace the global `URL` before these hooks run.
-import { fileURLToPath, pathToFileURL, URL } from 'node:url';
+// A user's file may replace the global `URL` before these hooks run. real-globals.ts may declare that name here too.
+import { fileURLToPath, URL as NodeUrl, pathToFileURL } from 'node:url';
 import { moduleUrl, ownSource } from '../../io/paths.mjs';
 
 const TYPESCRIPT = /^file:[^?]*\.ts(?:\?|$)/;
 const RELATIVE_MODULE = /^\.\.?\/.*\.[jt]s$/;
 
 /** The running src/: in the package, tsc's output. */
-const OWN_SOURCES = new URL('../..', import.meta.url).href;
+const OWN_SOURCES = new NodeUrl('../..', import.meta.url).href;
 
 /** @type {Map<string, string>} */
 const prepared = new Map();
@@ -41,11 +41,11 @@ registerHooks({
     const { parentURL } = context;
     // crosscore's own imports are exact paths. Checking each on disk would take a tenth of a measured thread's start.
     if (prepared.size > 0 && parentURL?.startsWith(OWN_SOURCES) && RELATIVE_MODULE.test(specifier))
-      return { url: new URL(specifier, parentURL).href, format: 'module', shortCircuit: true };
+      return { url: new NodeUrl(specifier, parentURL).href, format: 'module', shortCircuit: true };
     const own = parentURL && TYPESCRIPT.test(parentURL) ? ownSource(specifier, fileURLToPath(parentURL)) : null;
     const found = next(own === null ? specifier : pathToFileURL(own).href, context);
     if (!found.url.startsWith('file:')) return found;
-    const { href } = moduleUrl(new URL(found.url));
+    const { href } = moduleUrl(new NodeUrl(found.url));
     return href === found.url ? found : { url: href, format: 'module' };
   },
 
@@ -54,7 +54,7 @@ registerHooks({
     if (source !== undefined) return { format: 'module', source, shortCircuit: true };
     if (!TYPESCRIPT.test(url)) return next(url, context);
     // An ES module, whatever the user's package.json says. Node.js before 22.18 strips no types by itself.
-    const text = readFileSync(new URL(url), 'utf8');
+    const text = readFileSync(new NodeUrl(url), 'utf8');
     return process.features.typescript
       ? { format: 'module-typescript', source: text, shortCircuit: true }
       : { format: 'module', source: stripTypeScriptTypes(text), shortCircuit: true };

@@ -57,7 +57,7 @@ function hasFailed({ error, checks }: Cell): boolean {
 function mergeCell(ofRuns: readonly (Cell | null)[]): Cell {
   const cells = ofRuns.filter((cell) => cell !== null);
   const details = [...new Set(cells.flatMap(({ checks }) => checks.details))];
-  const error = cells.find((cell) => cell.error !== undefined)?.error;
+  const { error, publicError } = cells.find((cell) => cell.error !== undefined) ?? {};
   const latency = mergeLatency(cells);
   const pairs = Map.groupBy(
     cells.flatMap((cell) => cell.pairs ?? []),
@@ -82,6 +82,7 @@ function mergeCell(ofRuns: readonly (Cell | null)[]): Cell {
     ...(outcomes.size > 0 && { outcomes: [...outcomes.values()] }),
     checks: { invariantsHeld: cells.every(({ checks }) => checks.invariantsHeld), details },
     ...(error !== undefined && { error }),
+    ...(publicError !== undefined && { publicError }),
   };
 }
 

@@ -3,6 +3,8 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { moduleUrl } from '../../io/paths.mjs';
+import { ExplainedError, privateText, type Reason, reason } from '../../io/reason.ts';
+import { reasonOf } from '../../user-modules/error-reason.ts';
 import { CannotMeasure } from '../harness/errors.ts';
 import { NO_MAGLEV_INLINING } from '../harness/final-tier.ts';
 import {
@@ -17,12 +19,12 @@ import {
 import { nextAttempt, type Tsx } from './tsx.ts';
 
 /** The user's code threw, hung or ended its process. The message is for the user. */
-export class FunctionFailed extends Error {
+export class FunctionFailed extends ExplainedError {
   override name = 'FunctionFailed';
   readonly isLoadError: boolean;
 
-  constructor(message: string, isLoadError = false) {
-    super(message);
+  constructor(why: Reason | string, isLoadError = false) {
+    super(why);
     this.isLoadError = isLoadError;
   }
 }
@@ -36,7 +38,7 @@ class FunctionProcess {
   hasPrinted = false;
   readonly #child: ChildProcess;
   /** Resolves with the reason. */
-  readonly #ended: Promise<string>;
+  readonly #ended: Promise<Reason>;
   #isEndReported = false;
   #onReply: (reply: Reply) => void = () => {};
   #last: Promise<unknown> = Promise.resolve();
@@ -67,8 +69,11 @@ class FunctionProcess {
     });
     child.on('exit', () => this.#killGroup());
     this.#ended = once(child, 'close').then(
-      ([code, signal]) => lastWords || `The function crashed its process (${signal ?? `exit code ${code}`})${fatal}.`,
-      (error: Error) => `No process could be started for the function: ${error.message}`,
+      ([code, signal]) =>
+        lastWords.includes('\n')
+          ? JSON.parse(lastWords.split('\n')[0])
+          : reason`The function crashed its process (${signal ?? `exit code ${code}`})${privateText(fatal)}.`,
+      (error: Error) => reason`No process could be started for the function: ${reasonOf(error, error.message)}`,
     );
     this.#child = child;
   }
@@ -103,12 +108,12 @@ class FunctionProcess {
   #request<T>(request: Request, timeoutS: number): Promise<T> {
     const answered = this.#last.then(async () => {
       if (this.#isEndReported) throw new CannotMeasure('the run ended when another case failed');
-      const reply = await new Promise<Reply | string>((resolve) => {
+      const reply = await new Promise<Reply | Reason>((resolve) => {
         this.#onReply = resolve;
         void this.#ended.then(resolve);
         this.#child.send({ ...request, timeoutS }, () => {}); // if it has ended, #ended says why
       });
-      if (typeof reply === 'string') {
+      if ('publicText' in reply) {
         this.#isEndReported = true;
         throw new FunctionFailed(reply);
       }

@@ -1,6 +1,7 @@
 /** From the user's module to a lab that can be run like any other. */
 import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
+import { reason } from '../../io/reason.ts';
 import { maxParkedWorkers } from '../../machine/threads/worker-memory.ts';
 import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
 import type { RunRequest } from '../measure/measure.ts';
@@ -81,18 +82,23 @@ export async function prepareLab(
   const { sweeps, settings, neededS, singleShotBlocks } =
     plans.find((one) => one.settings.blocks >= FEWEST_BLOCKS) ?? plans[2];
 
-  const reason = 'they need a larger --budget';
+  const needsBudget = 'they need a larger --budget';
+  const thrown = overload?.error ? [reason`the function threw: ${overload.error}`] : [];
   const notMeasured = [
     !hasPiscina && { what: 'Piscina', reason: 'it is not installed. Run npm install piscina' },
     overload !== null && {
       what: 'Promise.all',
-      reason: `with ${overload.copies * probe.measuredItems} calls at once, the function threw: ${overload.error}`,
+      reason: `with ${overload.copies * probe.measuredItems} calls at once, ${thrown[0].text}`,
     },
-    sweeps.chunks.length < full.chunks.length && { what: 'Chunk sizes', reason },
-    sweeps.threads.length < threads.length && { what: 'Smaller thread counts', reason },
+    sweeps.chunks.length < full.chunks.length && { what: 'Chunk sizes', reason: needsBudget },
+    sweeps.threads.length < threads.length && { what: 'Smaller thread counts', reason: needsBudget },
   ].filter((one) => one !== false);
   return {
-    lab: { ...functionLab({ ...context, neededS }, { ...sweeps, singleShotBlocks }), notMeasured },
+    lab: {
+      ...functionLab({ ...context, neededS }, { ...sweeps, singleShotBlocks }),
+      notMeasured,
+      ...(overload && { privateTexts: thrown }),
+    },
     registry,
     host: functionHost(host, { child, probe, timeoutS, mismatches }, settings),
     close: () => child.close(),

@@ -1,4 +1,5 @@
 /** What the lab and the process that runs the user's function tell each other. */
+import type { Reason } from '../../io/reason.ts';
 
 /** A way to map the items. `copy` computes nothing: it clones the items and their results. */
 export type Method = 'loop' | 'promise-all' | 'pool' | 'piscina' | 'copy';
@@ -73,7 +74,7 @@ export interface Probe {
   /** `null`: a repeated call takes as long as the first. */
   readonly cache: Cache | null;
   /** How many copies of the sample Promise.all maps at once, how long that takes, and what it threw. `null`: only the sample. */
-  readonly overlap: { readonly copies: number; readonly passMs: number; readonly error: string | null } | null;
+  readonly overlap: { readonly copies: number; readonly passMs: number; readonly error: Reason | null } | null;
   readonly payload: Payload;
   /** The class of an item, and of a result, that structured cloning does not preserve. */
   readonly alteredItem: string | null;
@@ -103,7 +104,7 @@ export type Request =
   | { readonly type: 'trial'; readonly variant: Variant; readonly durationMs: number }
   | { readonly type: 'release'; readonly variant: Variant };
 
-export type Reply = { readonly value: unknown } | { readonly error: string; readonly isLoadError: boolean };
+export type Reply = { readonly value: unknown } | { readonly error: Reason; readonly isLoadError: boolean };
 
 /** The file descriptor on which the process says, in one sentence, why it ends. */
 export const LAST_WORDS_FD = 4;

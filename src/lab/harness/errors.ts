@@ -1,7 +1,8 @@
 /** Why a visit has no result. */
+import { ExplainedError } from '../../io/reason.ts';
 
 /** A thread threw, crashed or hung. The message is one sentence with the thread's rank and role. */
-export class CellFailed extends Error {
+export class CellFailed extends ExplainedError {
   override name = 'CellFailed';
 }
 

@@ -17,6 +17,7 @@ export interface EmptyFunction {
 /** The loop takes a few cycles, so its alignment alone can double its time. */
 const SYNC: EmptyFunction = { name: 'empty function', exportName: 'empty', margin: 2 };
 const ASYNC: EmptyFunction = { name: 'empty async function', exportName: 'emptyAsync', margin: 1.15 };
+export const EMPTY_FUNCTION_NAMES = [SYNC.name, ASYNC.name];
 
 /** Two hardware threads of one core can slow even an empty loop so much. */
 const SMT_FACTOR = 2;

@@ -96,9 +96,11 @@ export async function scenarioLab(
       count: CPUS_BUSY,
     }),
   );
+  const heading = rows.map(({ file }) => file.heading).find((own) => own?.title ?? own?.question);
   return {
     name: SCENARIO_LAB,
-    title: listed([...new Set(rows.map(({ file }) => file.name))]),
+    ...(heading && { heading }),
+    title: heading?.title ?? listed([...new Set(rows.map(({ file }) => file.name))]),
     question,
     threads: (cpus, range) => overrides.get('threads') ?? threadCounts(rows, range?.curve ?? [1, cpus], isSweep),
     maxThreads: MAX_THREADS,

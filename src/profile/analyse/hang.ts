@@ -12,7 +12,7 @@ export type Status =
   | { readonly type: 'blocked'; readonly call: string | null }
   | { readonly type: 'blocked-in-webassembly' }
   | { readonly type: 'awaiting-task' | 'awaiting-process' }
-  | { readonly type: 'ended'; readonly error: string | null }
+  | { readonly type: 'ended'; readonly error: string | null; readonly errorClass: string | null }
   | {
       readonly type: 'idle';
       readonly keptAliveBy: readonly string[];
@@ -75,7 +75,7 @@ export function describeHang(
     .map(
       (thread): ThreadReport => ({
         name: threads.nameOf(thread),
-        status: { type: 'ended', error: threads.errorOf(thread) },
+        status: { type: 'ended', ...threads.errorOf(thread) },
         objects: [],
         stack: [],
       }),

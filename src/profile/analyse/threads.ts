@@ -102,8 +102,9 @@ export class Threads {
   }
 
   /** The last uncaught error of a thread. */
-  errorOf(thread: ThreadEvent): string | null {
-    return this.#recording.events.error.findLast((error) => threadKey(error) === threadKey(thread))?.message ?? null;
+  errorOf(thread: ThreadEvent): { error: string | null; errorClass: string | null } {
+    const last = this.#recording.events.error.findLast((error) => threadKey(error) === threadKey(thread));
+    return { error: last?.message ?? null, errorClass: last?.className ?? null };
   }
 
   unseen(): Unseen[] {

@@ -42,7 +42,10 @@ if (LOG !== '') {
   subscribe('tracing:net.server.listen:asyncStart', () => log('listen', {}));
   // A parent that blocks never gets its worker's error.
   process.on('uncaughtExceptionMonitor', (error) =>
-    log('error', { message: error instanceof Error ? `${error.name}: ${error.message}` : '' }),
+    log('error', {
+      message: error instanceof Error ? `${error.name}: ${error.message}` : '',
+      className: error instanceof Error ? error.constructor.name : '',
+    }),
   );
   Object.defineProperty(process, Symbol.for('crosscore.profile'), { get: () => require('./state.cjs') });
   if (hasInspector && !threads.isInternalThread) startSampler();

@@ -127,7 +127,7 @@ type Event =
   | (Origin & { readonly type: 'listen' })
   | ThreadEvent
   | StateEvent
-  | (Origin & { readonly type: 'error'; readonly message: string })
+  | (Origin & { readonly type: 'error'; readonly message: string; readonly className: string })
   | (Origin & { readonly type: 'watchdog'; readonly kernel?: KernelThread })
   | (Origin & { readonly type: 'worker'; readonly workerId: number; readonly frames: readonly CallFrame[] })
   | (Origin & {

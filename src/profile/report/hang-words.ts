@@ -24,8 +24,8 @@ export interface ThreadGroup {
   readonly stack: ThreadReport['stack'];
 }
 
-/** Threads that are in the same place are listed together. */
-export function threadGroups({ threads }: Hang): ThreadGroup[] {
+/** Threads that are in the same place are listed together. @param isShared - leaves out the messages of errors. */
+export function threadGroups({ threads }: Hang, { isShared = false } = {}): ThreadGroup[] {
   const groups = Map.groupBy(threads, ({ status, objects, stack }) => JSON.stringify([status, objects, stack]));
   return [...groups.values()].map((group) => {
     const [{ status, objects, stack }] = group;
@@ -34,7 +34,7 @@ export function threadGroups({ threads }: Hang): ThreadGroup[] {
     );
     const awaited = waits.length > 0 ? `; waits for ${listed(waits)}` : '';
     return {
-      title: `${shortList(group.map(({ name }) => name))}: ${statusText(status)}${awaited}`,
+      title: `${shortList(group.map(({ name }) => name))}: ${statusText(status, isShared)}${awaited}`,
       stack,
     };
   });
@@ -48,7 +48,7 @@ export function deadlockTexts({ deadlocks }: Hang): string[] {
   });
 }
 
-function statusText(status: Status): string {
+function statusText(status: Status, isShared: boolean): string {
   switch (status.type) {
     case 'running':
       return 'running';
@@ -61,7 +61,9 @@ function statusText(status: Status): string {
     case 'awaiting-process':
       return 'blocked until a child process ends';
     case 'ended':
-      return status.error === null ? 'had ended' : `had ended after an uncaught error: ${status.error}`;
+      return status.error === null
+        ? 'had ended'
+        : `had ended after an uncaught error: ${isShared ? status.errorClass : status.error}`;
     case 'idle':
       return idleText(status);
     case 'system-call': {

@@ -2,7 +2,7 @@
 
 import { renderDocument } from '../../io/html/document.ts';
 import { type Content, type Html, html } from '../../io/html/html.ts';
-import { publicText } from '../../io/public-text.ts';
+import { publicArgument, publicPath, withoutFolders } from '../../io/public-text.ts';
 import { shortDuration } from '../../io/quantity.ts';
 import { FRAME_SHEET, type Part, renderFrame } from '../../report/page/frame.ts';
 import type { CpuUse } from '../analyse/analyse.ts';
@@ -35,7 +35,7 @@ const MAX_LANES = 300;
 export function renderProfile(profile: ProgramProfile, timeline: Timeline | null, traceName: string): string {
   const { use, hang, machine } = profile;
   const answer = answerOf(profile);
-  const command = publicText(profile.command.join(' '));
+  const command = commandOf(profile);
   const deadlocks = hang ? deadlockTexts(hang) : [];
   const opening = html`<h1>Profile of <span class="hash">${command}</span></h1>
 ${use && html`<p class="meta">${runText(use, machine.cpus)}</p>`}
@@ -53,12 +53,17 @@ ${notesOf(profile).map((text) => html`<p class="notice">${text}</p>`)}`;
   });
 }
 
+/** Returns the profiled command for a file that is shared. */
+export function commandOf({ command }: ProgramProfile): string {
+  return command.map((argument) => publicArgument(withoutFolders(argument))).join(' ');
+}
+
 function renderAnswer({ headline, site, details }: Answer): Html {
   return html`<p class="lead">${headline}</p>${site && renderSites([site])}${details.map((text) => html`<p>${text}</p>`)}`;
 }
 
 function renderHang(hang: Hang): Content {
-  const groups = threadGroups(hang).map(
+  const groups = threadGroups(hang, { isShared: true }).map(
     ({ title, stack }) => html`<p><b>${title}</b></p>${stack.length > 0 && renderSites(stack)}`,
   );
   return html`<p>When the program was stopped, its threads were here:</p>${groups}`;
@@ -66,7 +71,8 @@ function renderHang(hang: Hang): Content {
 
 function renderSites(sites: readonly Site[]): Html {
   const lines = sites.map(
-    (site) => html`<span class="quiet" title="${publicText(site.file)}">${siteText(site)}</span>  ${site.text}\n`,
+    (site) =>
+      html`<span class="quiet" title="${publicPath(withoutFolders(site.file))}">${siteText(site)}</span>  ${site.text}\n`,
   );
   return html`<pre><code>${lines}</code></pre>`;
 }

@@ -1,18 +1,24 @@
-/** Result files and pages are shared, so they contain no absolute path and no password. The terminal gets the full text. */
-import { publicText } from '../../io/public-text.ts';
+/** Result files and pages are shared, so they contain no absolute path and no message of a user's error. The terminal gets the full text. */
+import { withoutFolders } from '../../io/public-text.ts';
 import type { AnyRun } from '../../results/format/schema.ts';
 import { publicCommand } from '../../results/format/stored-command.ts';
 import type { SuiteResult } from '../../results/format/suite-result.ts';
 
+type Replacement = readonly [quote: string, text: string];
+
 export function shareable<Run extends AnyRun>(record: Run): Run {
-  const { cells, notMeasured, warnings } = record;
-  const errors = [
-    ...cells.flatMap(({ error, checks }) => [...(error === undefined ? [] : [error]), ...checks.details]),
+  const { cells, notMeasured, warnings, privateTexts = [] } = record;
+  const ownTexts = [
+    ...cells.flatMap(({ checks }) => checks.details),
     ...notMeasured.map(({ reason }) => reason),
     ...warnings.map(({ message }) => message),
   ];
+  const replacements = asQuoted([
+    ...cells.map(({ error = '', publicError = error }): Replacement => [error, publicError]),
+    ...ownTexts.map((text): Replacement => [text, text]),
+    ...privateTexts.map(({ text, publicText }): Replacement => [text, publicText]),
+  ]);
   const command = publicCommand(record.command);
-  const replacements = replacementsIn(errors);
   if (replacements.length === 0) return { ...record, command };
   // The conclusions quote errors too. Raw trials have no text, and are too large to copy.
   const rest = replacedIn({ ...record, command, cells: [] }, replacements);
@@ -27,18 +33,16 @@ export function shareableSuite<Run extends AnyRun>(suite: SuiteResult<Run>): Sui
   return {
     ...suite,
     command: publicCommand(suite.command),
-    notMeasured: suite.notMeasured.map((missing) => ({ ...missing, reason: publicText(missing.reason) })),
+    notMeasured: suite.notMeasured.map((missing) => ({ ...missing, reason: withoutFolders(missing.reason) })),
     runs: suite.runs.map(shareable),
   };
 }
 
-type Replacement = readonly [quote: string, text: string];
-
 /** A sentence that quotes an error may drop its full stop or capitalize it. Longer errors come first. */
-function replacementsIn(errors: readonly string[]): Replacement[] {
-  return [...new Set(errors.map((error) => error.replace(/\.$/, '')))]
-    .map((quote): Replacement => [quote, publicText(quote)])
-    .filter(([quote, text]) => quote !== text)
+function asQuoted(replacements: readonly Replacement[]): Replacement[] {
+  return [...new Map(replacements)]
+    .map(([quote, text]): Replacement => [quote.replace(/\.$/, ''), withoutFolders(text).replace(/\.$/, '')])
+    .filter(([quote, text]) => quote !== '' && quote !== text)
     .flatMap(([quote, text]): Replacement[] => [
       [quote, text],
       [capitalized(quote), capitalized(text)],
@@ -53,7 +57,8 @@ function capitalized(text: string): string {
 function replacedIn<Json>(json: Json, replacements: readonly Replacement[]): Json {
   const replaced = (value: string): string =>
     replacements.reduce((result, [quote, text]) => result.replaceAll(quote, () => text), value);
-  return JSON.parse(JSON.stringify(json), (_key, value: unknown) =>
-    typeof value === 'string' ? replaced(value) : value,
-  );
+  return JSON.parse(JSON.stringify(json), (key, value: unknown) => {
+    if (key === 'publicError' || key === 'privateTexts') return undefined;
+    return typeof value === 'string' ? replaced(value) : value;
+  });
 }

@@ -1,6 +1,6 @@
 /** The `command` of a result file, from which a page derives the commands that repeat parts of the run. */
-import { win32 } from 'node:path';
 import { commandLine } from '../../io/command-line.ts';
+import { publicArgument } from '../../io/public-text.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import type { LabResult } from './schema.ts';
 
@@ -26,18 +26,13 @@ export function changedCommand({ command }: Pick<LabResult, 'command'>, changes:
   return commandLine(lab ? `lab:${lab}` : 'lab', [...kept, ...added].map(shellWord).join(' '));
 }
 
-/** Returns a command in which each absolute path is reduced to its last name. */
+/** Returns a command in which each absolute path is reduced to its last name, and no URL has credentials. */
 export function publicCommand(command: string): string {
   return command.replaceAll(WORD, (word) => {
     const text = unquote(word);
-    const shortened = text.split(',').map(publicPath).join(',');
+    const shortened = publicArgument(text);
     return shortened === text ? word : shellWord(shortened);
   });
-}
-
-/** The file may be from another system, and the rules of Windows accept both separators. */
-export function publicPath(path: string): string {
-  return win32.isAbsolute(path) || path.startsWith('file:') ? `./${win32.basename(path)}` : path;
 }
 
 function unquote(word: string): string {

@@ -10,6 +10,7 @@ import { fastestControl } from '../values/pause-time.ts';
 import type { AnyRun } from './schema.ts';
 import { upgradeCases } from './upgrade-cases.ts';
 import { upgradeConclusions } from './upgrade-conclusions.ts';
+import { upgradeErrors } from './upgrade-errors.ts';
 import { upgradePlans } from './upgrade-plans.ts';
 import { upgradeRequest } from './upgrade-request.ts';
 import { upgradeTables } from './upgrade-tables.ts';
@@ -24,6 +25,7 @@ const STEPS = [
   upgradeDistances,
   upgradeLaws,
   upgradeDiagrams,
+  upgradeErrors,
   upgradeCases,
   upgradePlans,
   upgradeConclusions,

@@ -130,7 +130,11 @@ test('Buffers that only Piscina loses do not rule out pool()', async () => {
 });
 
 test('Promise.all is left out if many calls at once fail', async () => {
-  const probe = { isAsync: true, items: 9000, overlap: { copies: 8, passMs: 1, error: 'EMFILE' } };
+  const probe = {
+    isAsync: true,
+    items: 9000,
+    overlap: { copies: 8, passMs: 1, error: { text: 'EMFILE', publicText: 'Error' } },
+  };
   const { headline, notMeasured } = await scriptedRun({ ns: withPromiseAll(1), probe });
   expect(headline).toMatch(/^Use pool/);
   expect(notMeasured).toContainEqual({ what: 'Promise.all', reason: expect.stringMatching(/8000 calls .* EMFILE/) });

@@ -145,7 +145,7 @@ test('Promise.all overlaps more calls than the sample has', async () => {
   const { ops, wrong } = await child.trial({ method: 'promise-all', threads: 1, chunk: 0 }, 0, TIMEOUT_S);
   expect([probe.measuredItems, wrong]).toEqual([2, 0]);
   expect(ops).toBeGreaterThanOrEqual(16);
-  expect((await probed(WAITING.replace('LIMIT', '2'), SAMPLED)).probe.overlap?.error).toBe('too many');
+  expect((await probed(WAITING.replace('LIMIT', '2'), SAMPLED)).probe.overlap?.error?.text).toBe('too many');
 });
 
 test.each(['pool', 'piscina'] as const)('the start-up of %s loads the module on every thread', async (method) => {

@@ -39,6 +39,26 @@ test('a failure shows the message of an object that is no Error', async () => {
   for (const { error } of [inCall, inTimer]) expect(error).toContain('failed: disk is full');
 });
 
+test("the public form of a failure has the error's class, code and place, but not its message", async () => {
+  const file = save(`class ApiError extends Error { code = 'E_AUTH'; }
+    const fail = () => { throw new ApiError('hunter2\\n    at /srv/hunter2.js:1:1'); };
+    export const inCall = row(fail);
+    export const inPromise = row(async () => fail());
+    export const inThenable = row(() => ({ then: fail }));
+    export const inSetup = { setup: fail, threads: [() => 1] };
+    export const asText = row(() => { throw 'hunter2'; });
+    export const asCode = row(() => { throw { code: 'key hunter2' }; });
+    export const inData = { setup: () => () => 'hunter2', threads: [() => 1] };
+    export const inItems = { ...row(() => 1), items: () => 'hunter2' };`);
+  const { 'empty function': _, 'empty async function': __, ...rows } = await measureRows(file, ...FLAGS);
+  for (const { error, publicError } of Object.values(rows)) {
+    expect(error).toContain('hunter2');
+    expect(publicError).not.toContain('hunter2');
+  }
+  for (const { publicError } of [rows.inCall, rows.inPromise, rows.inThenable, rows.inSetup])
+    expect(publicError).toContain('ApiError [E_AUTH] (rows.js:9)');
+}, 60_000);
+
 test.for([
   [new TypeError('wrong'), 'wrong'],
   [new RangeError(), 'RangeError'],

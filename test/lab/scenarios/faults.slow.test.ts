@@ -24,15 +24,16 @@ const HEAD = `import assert from 'node:assert/strict';
   let state, calls = 0;
   const counted = { after: (count, results) => assert.equal(count[0], results.length) };`;
 
-/** Returns the fault of each row. */
-async function faultsOf(rows: readonly string[], threads: string): Promise<(string | undefined)[]> {
+/** Returns the fault of each row's cases with `shown` threads. */
+async function faultsOf(rows: readonly string[], threads: string, shown = 2): Promise<(string | undefined)[]> {
   const text = HEAD + rows.map((row, at) => `export const row${at} = row(${row});`).join('\n');
   const { plan } = await planRows(join(temporaryFolder({ 'rows.js': text }), 'rows.js'), '--threads', threads);
   const faults = [];
   for (const at of rows.keys()) {
     const cells = plan.cells.filter(({ subject }) => subject.spec.name === `row${at}`);
     const cases = cells.map(({ params }) => params);
-    faults.push(await cells[0].subject.faultIn?.(cases, new AbortController().signal));
+    const { oneThread, severalThreads } = await cells[0].subject.faultIn!(cases, new AbortController().signal);
+    faults.push((shown === 1 ? oneThread : severalThreads)?.text);
   }
   return faults;
 }
@@ -55,12 +56,10 @@ const KINDS: [string, RegExp, string[], string[]][] = [
     /pile up/,
     [
       '() => void setTimeout(() => {}, 60_000)',
-      'async () => process.nextTick(() => {})',
-      '() => void Promise.resolve().then(() => {})',
       "async () => void fs.promises.stat('.')",
       '() => crypto.randomBytes(8, () => {})',
-      '() => void new ReadableStream()',
-      '() => [1].map(async () => { await null; })',
+      "() => void Promise.resolve().then(() => fs.promises.stat('.'))",
+      '() => process.nextTick(setImmediate, () => {})',
       '() => setImmediate(() => {})',
     ],
     [
@@ -68,6 +67,10 @@ const KINDS: [string, RegExp, string[], string[]][] = [
       '() => clearTimeout(setTimeout(() => {}, 60_000))',
       '() => crypto.randomBytes(8)',
       '() => new ReadableStream()',
+      '() => void new ReadableStream()',
+      '() => Response.json({}).status',
+      'async () => process.nextTick(() => {})',
+      '() => [1].map(async () => { await null; })',
       '() => { clearTimeout(timers.get(++calls % 2000)); timers.set(calls % 2000, setTimeout(() => {}, 60_000)); }',
       '() => timers.set(++calls % 2000, timers.get(calls % 2000) ?? setTimeout(() => {}, 60_000)).size',
       "() => batch.push(fs.promises.stat('.')) === 500 && Promise.all(batch.splice(0))",
@@ -93,7 +96,6 @@ const KINDS: [string, RegExp, string[], string[]][] = [
     'a copy that differs',
     /variable of the module/,
     [
-      'Object.keys, () => new Map([[1, [Object.create(null)]]])',
       '(data) => data.size, () => ({ get size() { return 1; } })',
       '(point) => point.norm, () => Object.freeze(new Point())',
       '(point) => point.move(), () => new Plain()',
@@ -104,6 +106,8 @@ const KINDS: [string, RegExp, string[], string[]][] = [
     ],
     [
       '() => Object.keys(bare)',
+      'Object.keys, () => new Map([[1, [Object.create(null)]]])',
+      '(point) => point.x /* instanceof Plain */, () => new Plain()',
       '(points) => points.length + points[0].x, () => [new Plain()]',
       '(error) => error.message, () => new Error()',
       '(own) => own.run(() => 1), () => mutex()',
@@ -134,9 +138,21 @@ test.for(KINDS)('%s', { timeout: 120_000 }, async ([, message, wrong, right]) =>
   ]);
 });
 
-test('a single thread needs no shared memory, and has no race', async () => {
-  expect(await faultsOf(['() => words[0]++', '(count) => count[0]++, shared, counted'], '1')).toEqual([
-    undefined,
-    undefined,
+test.for(['1', '1,2'])('a single thread needs no shared memory, and has no race (--threads %s)', async (threads) => {
+  const correct = ['() => words[0]++', '(count) => count[0]++, shared, counted', 'add, () => new Int32Array(1)'];
+  const wrong = ['(count) => (count[0] += 2), shared, counted', 'numbers'];
+  expect(await faultsOf([...correct, ...wrong], threads, 1)).toEqual([
+    ...correct.map(() => undefined),
+    expect.stringMatching(/own check fails/),
+    expect.stringMatching(/nothing consumes/),
   ]);
+});
+
+test('the public form of a violated check has no message', async () => {
+  const text = "export default { setup() {}, threads: [() => 1], after() { throw new RangeError('hunter2'); } };";
+  const { plan } = await planRows(join(temporaryFolder({ 'rows.js': text }), 'rows.js'), '--threads', '1');
+  const [{ subject, params }] = plan.cells;
+  const { oneThread } = await subject.faultIn!([params], new AbortController().signal);
+  expect(oneThread?.text).toContain('hunter2');
+  expect(oneThread?.publicText).toMatch(/rows\.js:1\)? throws RangeError\. /);
 });

@@ -6,11 +6,12 @@ import exportCommand from '../../../src/cli/results/export.ts';
 import { trialTable } from '../../../src/compare/csv.ts';
 import type { Side } from '../../../src/compare/read-sides.ts';
 import { PROJECT } from '../../../src/io/paths.mjs';
+import { runPlan } from '../../../src/lab/measure/run.ts';
 import { readResult } from '../../../src/results/format/read-result.ts';
 import { streamsOf } from '../../cli/in-process.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { concludedFrom, plannedFor } from '../invented-experiments.ts';
-import { measureRows } from './measure-rows.ts';
+import { measureRows, planRows } from './measure-rows.ts';
 
 const ROW = 'const row = (run, setup = () => 0) => ({ setup, threads: [run] });';
 const FLAGS = ['--threads', '1', '--pin', 'none', '--section', 'calls'];
@@ -48,14 +49,65 @@ test('data that cannot be cloned fails its row, and a lost class that no call us
   expect([callback.error, point.error]).toEqual([expect.stringContaining('variable of the module'), null]);
 });
 
-test('the microtasks of a function that returns an object run between its batches', async () => {
+test('the ticks and microtasks of every function run between its batches', async () => {
   const file = save(`let pending = 0;
-    export const create = row(() => {
-      if (++pending > 2000) throw new Error('The microtasks pile up');
-      Promise.resolve().then().then(() => pending--);
-      return {};
-    });`);
-  expect((await measureRows(file, ...FLAGS)).create.error).toBeNull();
+    function leave(result) {
+      if (++pending > 3000) throw new Error('They pile up');
+      Promise.resolve().then().then(() => process.nextTick(() => pending--));
+      return result;
+    }
+    export const object = row(() => leave({})), number = row(() => leave(1)), awaited = row(async () => leave(1));`);
+  const { object, number, awaited } = await measureRows(file, ...FLAGS);
+  expect([object.error, number.error, awaited.error]).toEqual([null, null, null]);
+});
+
+test('a null prototype is kept, and a comment decides nothing', async () => {
+  const file = save(`class Point { x = 1 } // instanceof Point
+    const check = ({ groups, point }) => { if ('toString' in groups || !Object.isFrozen(groups)) throw new Error('copied'); return point.x; };
+    export const grouped = row(check, () => ({ groups: Object.freeze(Object.groupBy([1], String)), point: new Point() }));`);
+  expect((await measureRows(file, ...FLAGS)).grouped.error).toBeNull();
+});
+
+test('every failure to copy the data gets the advice', async () => {
+  const file = save(`export const stream = row(() => 1, () => new ReadableStream());
+    export const deep = row(() => 1, () => Array.from({ length: 20_000 }).reduce((next) => ({ next }), null));`);
+  const { stream, deep } = await measureRows(file, ...FLAGS);
+  for (const { error } of [stream, deep]) expect(error).toContain('variable of the module');
+});
+
+test('a row on a shared buffer of its module fails only with several threads', async () => {
+  const file = save(`const words = new Int32Array(new SharedArrayBuffer(4));
+    export const own = row(() => Atomics.add(words, 0, 1));`);
+  const { plan, settings } = await planRows(file, '--threads', '1,2', '--pin', 'none', '--section', 'calls');
+  const brief = { ...settings, blocks: 1, mostWarmupTrials: 6 };
+  const runs = await runPlan(plan, new Map(), brief, 1, { visit() {}, trial() {} }, new AbortController().signal);
+  const own = runs.filter(({ cell }) => cell.subject.spec.name === 'own');
+  expect(own.map(({ cell, error, trials }) => [cell.threads, error, trials.length > 0])).toEqual([
+    [1, null, true],
+    [2, expect.stringContaining('share nothing'), false],
+  ]);
+});
+
+test('scenarios whose names would be equal get numbers', async () => {
+  const file =
+    save(`export const mix = { 'a/b': row(() => 1), 'a-b': row(() => 2), 'c.d': row(() => 3), c: { d: row(() => 4) } };
+    export const keys = new Map([[1, row(() => 5)], ['1', row(() => 6)]]);`);
+  const { lab } = await plannedFor([file]);
+  expect(lab.experiment?.added.toSorted()).toEqual([
+    'keys.1',
+    'keys.1-2',
+    'mix.a-b',
+    'mix.a-b-2',
+    'mix.c.d',
+    'mix.c.d-2',
+  ]);
+});
+
+test('a LabSpec in a file of its own is told that it needs a checkout', async () => {
+  const file = save(
+    "import { scalingCounts } from 'crosscore/lab'; export default { threads: scalingCounts(1), sections: [] };",
+  );
+  await expect(plannedFor([file])).rejects.toThrow(/LabSpec.*checkout/);
 });
 
 test('data keeps its kind, and the threads load the code that node would', async () => {

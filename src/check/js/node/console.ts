@@ -1,6 +1,8 @@
 /** The `console` of a simulated thread. It formats nothing unless the thread's parent reads the output. */
+
 import { Console as RealConsole } from 'node:console';
 import { format } from 'node:util';
+import { privateText, reason } from '../../../io/reason.ts';
 import { withoutInstrumentation } from '../rewrite.ts';
 import { perThread, running } from '../running.ts';
 import { outputSinks, threadProcess } from './process.ts';
@@ -35,7 +37,7 @@ export const threadConsole: () => object = perThread(() => {
 function assert(condition: unknown, ...args: unknown[]): void {
   if (condition) return;
   const message = args.length === 0 ? '' : `: ${withoutInstrumentation(format(...args))}`;
-  running().perform({ kind: 'fail', detail: `fails console.assert()${message}` });
+  running().perform({ kind: 'fail', detail: reason`fails console.assert()${privateText(message)}` });
 }
 
 /** A sentence to append to a failure, or ''. Programs often log an error and then exit. */

@@ -1,4 +1,5 @@
 /** How a simulated thread handles uncaught errors, and how it ends. */
+import { privateText, reason } from '../../../io/reason.ts';
 import type { Execution, Uncaught } from '../execution.ts';
 import { HANGS, IDLE, MAX_THREADS } from '../history.ts';
 import { lastLoggedError } from './console.ts';
@@ -72,14 +73,17 @@ export class Lifetime {
       threadProcess().emit('beforeExit', threadProcess().exitCode ?? 0);
     } else if (!isPending && !(role === 'program' && isCallStuck())) this.exit();
     else if (role === 'worker') this.exit(threadProcess().exitCode ?? UNSETTLED);
-    else execution.perform({ kind: 'fail', value: HANGS, detail: 'awaits, but its event loop is empty.' });
+    else execution.perform({ kind: 'fail', value: HANGS, detail: reason`awaits, but its event loop is empty.` });
   }
 
   exit(code?: number): never {
     this.#emitExit(code);
     const value = Number(threadProcess().exitCode ?? 0);
     if (this.endsAsInNode && this.#role !== 'worker' && value !== 0)
-      this.#execution.perform({ kind: 'fail', detail: `exits with code ${value}.${lastLoggedError()}` });
+      this.#execution.perform({
+        kind: 'fail',
+        detail: reason`exits with code ${value}.${privateText(lastLoggedError())}`,
+      });
     return threadProcess().reallyExit(value);
   }
 

@@ -5,6 +5,7 @@ import { pinThisThread } from '../../../machine/affinity.ts';
 import { createRandom } from '../../../stats/random.ts';
 import { adapterIn, type CreateOptions, type Methods } from '../../../user-modules/adapter.ts';
 import { load } from '../../../user-modules/load.ts';
+import { withOpenedObjects } from '../../../user-modules/opener.ts';
 import type { Prepared } from '../../../user-modules/prepare.ts';
 import { thrownText } from '../../../user-modules/thrown.ts';
 import { BURSTS, type Player, Violated } from './bursts.ts';
@@ -28,7 +29,7 @@ const SPINS = 300;
 
 // A port of its own, because the user's packages may listen to `parentPort`.
 const { prepared, port } = workerData as { readonly prepared: Prepared; readonly port: MessagePort };
-const adapter = adapterIn((await load(prepared)).exports);
+const adapter = await withOpenedObjects(adapterIn((await load(prepared)).exports), prepared);
 
 port.on('message', async (task: Task) => {
   try {

@@ -1,9 +1,10 @@
 /** The process in which the user's code runs. It answers one request of the lab at a time. */
-import { describe } from '../../../library/pool/pool-errors.ts';
+
 import { requestFullSpeed } from '../../../machine/threads/full-speed.ts';
 import type { Reply, Request } from '../protocol.ts';
 import { LoadError } from './load.ts';
 import { probeModule } from './probe.ts';
+import { thrownReason } from './thrown-reason.ts';
 import { Trials } from './trials.ts';
 import { end, setTimeoutS, startWatchdog } from './watchdog.ts';
 
@@ -19,13 +20,13 @@ let moduleNextTick = realNextTick;
 // Not on macOS, where the request is per thread and would favour the plain loop over the libraries' threads.
 if (process.platform === 'win32') requestFullSpeed();
 startWatchdog();
-process.on('disconnect', () => end(''));
+process.on('disconnect', () => end());
 process.on('message', async ({ timeoutS, ...request }: Request & { timeoutS: number }) => {
   setTimeoutS(timeoutS);
   process.nextTick = moduleNextTick;
   const reply = await answer(request).then(
     (value): Reply => ({ value }),
-    (error): Reply => ({ error: describe(error), isLoadError: error instanceof LoadError }),
+    (error): Reply => ({ error: thrownReason(error), isLoadError: error instanceof LoadError }),
   );
   moduleNextTick = process.nextTick;
   process.nextTick = realNextTick;

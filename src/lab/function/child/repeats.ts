@@ -1,11 +1,12 @@
 /** Whether repeated passes over a sample stand for one pass over all items. They do not if calls are cached, or overlap. */
-import { describe } from '../../../library/pool/pool-errors.ts';
+import type { Reason } from '../../../io/reason.ts';
 import { readEvidence } from '../../../machine/threads/evidence.ts';
 import { nowMs } from '../../harness/real-clock.ts';
 import type { Cache, Probe } from '../protocol.ts';
 import type { Call, List } from './load.ts';
 import { allAtOnce } from './loops.ts';
 import { busyMs } from './passes.ts';
+import { thrownReason } from './thrown-reason.ts';
 import { beginStep, UNKNOWN_ITEM } from './watchdog.ts';
 
 /** The times of two successive calls for one item. */
@@ -85,13 +86,13 @@ export async function overlapOf(call: Call, sample: () => List, maxCopies: numbe
 }
 
 /** The first error, once no call is running any more. */
-async function settled(call: Call, items: List, period: number): Promise<string | null> {
-  let error: string | null = null;
+async function settled(call: Call, items: List, period: number): Promise<Reason | null> {
+  let error: Reason | null = null;
   const caught: Call = async (item, index) => {
     try {
       await call(item, index);
     } catch (cause) {
-      error ??= describe(cause);
+      error ??= thrownReason(cause);
     }
   };
   await allAtOnce(caught, items, period);

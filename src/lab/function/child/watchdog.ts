@@ -1,8 +1,9 @@
 /** Ends this process if the user's code hangs or the lab has gone, and tells the lab what was running. */
 import { writeSync } from 'node:fs';
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
-import { describe } from '../../../library/pool/pool-errors.ts';
+import { type Reason, reason } from '../../../io/reason.ts';
 import { LAST_WORDS_FD } from '../protocol.ts';
+import { thrownReason } from './thrown-reason.ts';
 
 const [STEP, ITEM, TIMEOUT_S, PARENT] = [0, 1, 2, 3];
 /** Values of ITEM that are no index. */
@@ -19,7 +20,7 @@ export function startWatchdog(): void {
   state[PARENT] = process.ppid; // plain: not shared yet
   new Worker(new URL(import.meta.url), { workerData: state, execArgv: [] }).unref();
   process.on('exit', (code) => end(`${activity()} called process.exit(${code}).`));
-  process.on('uncaughtException', (error) => end(`The module left an uncaught error: ${describe(error)}`));
+  process.on('uncaughtException', (error) => end(reason`The module left an uncaught error: ${thrownReason(error)}`));
 }
 
 /** @param seconds - for each step from now on; 0: none. */
@@ -38,7 +39,7 @@ function watch(): void {
   const parent = state[PARENT]; // plain: constant since this thread started
   let [seen, ticks] = [0, 0]; // ticks, not the clock, which runs on while the machine sleeps
   setInterval(() => {
-    if (!isAlive(parent)) end('');
+    if (!isAlive(parent)) end();
     const step = Atomics.load(state, STEP); // [relaxed] pairs with the add in beginStep
     const seconds = Atomics.load(state, TIMEOUT_S); // [relaxed] pairs with the store in setTimeoutS
     ticks = step === seen && seconds > 0 ? ticks + 1 : 0;
@@ -63,9 +64,9 @@ function isAlive(pid: number): boolean {
 }
 
 /** By a signal, as an exit would wait for threads that hang in native code. */
-export function end(reason: string): void {
+export function end(why?: Reason | string): void {
   try {
-    writeSync(LAST_WORDS_FD, reason);
+    if (why) writeSync(LAST_WORDS_FD, `${JSON.stringify(reason`${why}`)}\n`);
   } finally {
     process.kill(process.pid, 'SIGKILL');
   }

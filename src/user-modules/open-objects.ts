@@ -1,4 +1,4 @@
-import { open } from '../../src/library/index.ts';
+import { open } from '../library/index.ts';
 
 /** Replaces the library's objects in a structured clone by this thread's handles, at any depth of arrays and plain objects. */
 export function openObjects(value: unknown, seen: Set<unknown> = new Set()): unknown {
