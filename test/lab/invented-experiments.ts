@@ -35,7 +35,7 @@ export function concludedFrom(planned: PlannedLab, doing: (name: string, cell: P
     return typeof done === 'number' ? { ns: done } : done;
   });
   const stored = {
-    lab: { ...trials.lab, name: lab.name },
+    lab: { ...trials.lab, name: lab.name, ...(lab.heading && { title: lab.title, heading: lab.heading }) },
     request: storedRequest(request, request.host.topology, plan),
     warnings: [...(lab.earlyWarnings ?? []), ...(lab.warnings?.(trials.cells) ?? [])],
   };

@@ -34,14 +34,15 @@ export interface Chart extends Pick<Comparison, 'lab' | 'section'> {
 
 /**
  * A chart for each section and baseline. Machines differ in their number of CPUs, and so in what they measure: cells that
- * less than half as many machines have as the most common cell of the section are left out.
+ * less than half as many machines have as the most common cell of the section are left out, unless
+ * the lab is a file of scenarios.
  */
-export function chartsOf({ comparisons }: Collection): Chart[] {
+export function chartsOf({ comparisons, scenarioLabs }: Collection): Chart[] {
   const sections = Map.groupBy(comparisons.values(), ({ lab, section }) => JSON.stringify([lab, section.id]));
   return [...sections.values()]
     .flatMap((alike) => {
       const sizes = alike.flatMap(({ medians }) => [...medians.values()].map(({ figures }) => figures.size));
-      const fewest = Math.max(0, ...sizes) / 2;
+      const fewest = scenarioLabs.has(alike[0].lab) ? 0 : Math.max(0, ...sizes) / 2;
       return alike.map((comparison): Chart => {
         const absolute = chartOf({ ...comparison, baseline: null }, comparison.medians, fewest);
         const ratios = chartOf(comparison, comparison.ratios, fewest);

@@ -12,6 +12,7 @@ import type { Cell, LabResult, Section, SectionPlan } from '../../results/format
 import { virtualRoundTrips } from '../../results/text/distance-text.ts';
 import { type CpuUse, wordedSection } from '../../results/text/thread-wording.ts';
 import type { Ratio } from '../../results/values/compare-cells.ts';
+import { SCENARIO_LAB } from '../../results/values/function-views.ts';
 import { reorderedOf, type SeenOutcome } from '../../results/values/outcomes.ts';
 import { resamplingOf } from '../../results/values/resampling.ts';
 import { reportedRoundTripNs } from '../../results/values/trials-at-distance.ts';
@@ -19,6 +20,7 @@ import { type Case, casesOf, cpuUseOf, type Occurrence } from '../cases.ts';
 import { functionSplitter } from '../function-cases.ts';
 import { POWER_LIMITS } from '../power-limits.ts';
 import { type CellFigures, figuresOf } from './figures.ts';
+import { labLabel } from './lab-label.ts';
 import { kindNames, machineNames } from './names.ts';
 import { chosenName, type Origin, type Student } from './origin.ts';
 import { identitiesAmong, type Source, sourceOf } from './same-machine.ts';
@@ -124,6 +126,8 @@ export class Collection {
   readonly kinds = new Map<string, Kind>();
   readonly machines = new Map<string, Machine>();
   readonly comparisons = new Map<string, Comparison>();
+  /** The labs that are files of scenarios, each with the question that its file exports. */
+  readonly scenarioLabs = new Map<string, string | undefined>();
   readonly runs = new Map<string, Run>();
   readonly duplicates: Duplicate[] = [];
   readonly methods = new Set<string>();
@@ -158,9 +162,11 @@ export class Collection {
     if (!record.complete) this.unfinished.add(path);
     for (const { id, checks } of record.cells)
       if (!checks.invariantsHeld) this.incorrect.push({ path, cell: id, why: checks.details[0] ?? 'a check failed' });
+    if (record.lab.name === SCENARIO_LAB)
+      this.scenarioLabs.set(labLabel(record), this.scenarioLabs.get(labLabel(record)) ?? record.lab.heading?.question);
     const machine = this.#machineOf(record, origin);
     machine.files.add(file);
-    machine.traits.set(record.lab.name, traitsOf(record));
+    machine.traits.set(labLabel(record), traitsOf(record));
     machine.roundTripsNs.push(...virtualRoundTrips([record]));
     machine.isBusy ||= isBusy(record);
     for (const { name, appliesTo } of POWER_LIMITS) if (appliesTo(record)) machine.conditions.add(name);
@@ -170,8 +176,8 @@ export class Collection {
     const method = methodOf(record);
     if (method !== null) this.methods.add(method);
     const compared = functionSplitter([record])(record);
-    const earlier = this.#recordsByLab.get(record.lab.name) ?? 0;
-    this.#recordsByLab.set(record.lab.name, earlier + 1);
+    const earlier = this.#recordsByLab.get(labLabel(record)) ?? 0;
+    this.#recordsByLab.set(labLabel(record), earlier + 1);
     if (earlier < MAX_RECORDS_PER_LAB) machine.records.push(compared);
     const hasParts = compared !== record || casesOf(record).some(({ section, home }) => section !== home);
     const pooled = hasParts ? sectionsOf(compared, ({ home }) => home) : sections;
@@ -284,7 +290,7 @@ export class Collection {
   }
 
   #comparisonOf(record: LabResult, section: Section, baseline: Case | null, unit: string): Comparison {
-    const lab = record.lab.name;
+    const lab = labLabel(record);
     const comparison = known(this.comparisons, JSON.stringify([lab, section.id, unit, baseline?.key]), () => ({
       lab,
       section,

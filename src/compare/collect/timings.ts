@@ -12,6 +12,7 @@ import { recommendedCells } from '../overview.ts';
 import { sweepKey } from '../thread-sweeps.ts';
 import { type Work, workOf } from '../workloads.ts';
 import type { CellFigures } from './figures.ts';
+import { labLabel } from './lab-label.ts';
 import { withoutSamples } from './shared-case.ts';
 import { codeOf } from './unusual-code.ts';
 
@@ -42,7 +43,7 @@ export class Timings {
 
   add(row: Case & CellFigures, record: LabResult): void {
     const { cell, plan, median, failure } = row;
-    const lab = record.lab.name;
+    const lab = labLabel(record);
     const id = lab + keyOf(cell);
     // Other runs of the machine may have the case at the compared distance.
     if (exclusionOf(cell, record)?.word === CPUS_MOVED) return;
