@@ -64,10 +64,18 @@ export function readGallery(): Promise<GalleryRecord[]> {
 
 /** Returns the run of a lab that the docs show, or its run on a simulated machine. */
 export async function readLabRun(lab: string, kind: 'real' | 'simulated'): Promise<LabResult> {
-  const candidates = kind === 'real' ? labPaths() : simulatedPaths();
-  const path = candidates.find((candidate) => basename(withoutExtension(candidate)) === lab);
+  const path = labRunPath(lab, kind);
   if (path === undefined) throw new Error(`${FOLDER} has no ${kind} run of the lab ${lab}.`);
   return (await readRun(path)).record;
+}
+
+export function hasLabRun(lab: string, kind: 'real' | 'simulated'): boolean {
+  return labRunPath(lab, kind) !== undefined;
+}
+
+function labRunPath(lab: string, kind: 'real' | 'simulated'): string | undefined {
+  const candidates = kind === 'real' ? labPaths() : simulatedPaths();
+  return candidates.find((candidate) => basename(withoutExtension(candidate)) === lab);
 }
 
 /** Returns all runs of a lab on the real machines, as their files hold them. */
