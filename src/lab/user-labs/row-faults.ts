@@ -6,7 +6,7 @@ import { PROJECT } from '../../io/paths.mjs';
 import { type Reason, reason } from '../../io/reason.ts';
 import type { FoundScenario, FoundSubject, RowFaults } from '../../kernel/registry.ts';
 import { CREATE_IN_THREAD } from '../../user-modules/copies.ts';
-import { reasonOf } from '../../user-modules/error-reason.ts';
+import { faultKindOf, reasonOf } from '../../user-modules/error-reason.ts';
 import { ROW_FAULT, SHARING_FAULT } from '../../user-modules/thrown.ts';
 import { OpenCell } from '../harness/cell.ts';
 import type { OpenedRow, ScenarioRow } from './subjects.ts';
@@ -43,8 +43,8 @@ async function faultsOfCalls(row: OpenedRow, loop: FoundScenario, cases: readonl
   if (row.copyFault) return inAllCases(reason`${row.copyFault} ${CREATE_IN_THREAD}`);
   const [smallest] = cases.toSorted((a, b) => a.threads - b.threads);
   const { error, startsWorkers } = await rehearse(row.subject, loop, smallest);
-  if (error?.cause === ROW_FAULT) return inAllCases(reasonOf(error));
-  if (error?.cause === SHARING_FAULT) return { severalThreads: reason`${reasonOf(error)} ${SHARE_IN_SETUP}` };
+  if (faultKindOf(error) === ROW_FAULT) return inAllCases(reasonOf(error));
+  if (faultKindOf(error) === SHARING_FAULT) return { severalThreads: reason`${reasonOf(error)} ${SHARE_IN_SETUP}` };
   const { captured = [] } = row.shape;
   // A thread may share its memory with its own workers.
   if (captured.length === 0 || startsWorkers) return {};

@@ -56,7 +56,7 @@ test("the public form of a failure has the error's class, code and place, but no
     expect(publicError).not.toContain('hunter2');
   }
   for (const { publicError } of [rows.inCall, rows.inPromise, rows.inThenable, rows.inSetup])
-    expect(publicError).toContain('ApiError [E_AUTH] (rows.js:9)');
+    expect(publicError).toContain('ApiError [E_AUTH] (rows.js:10)');
 }, 60_000);
 
 test.for([

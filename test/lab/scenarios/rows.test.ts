@@ -23,6 +23,7 @@ test('a row with a fault has no trial in any case, and the others are measured',
   const file = save('export const lazy = row(() => [1].values()), eager = row(() => [...[1].values()]);');
   const { lazy, eager } = await measureRows(file, ...FLAGS);
   expect([lazy.error, lazy.trials, eager.error]).toEqual([expect.stringMatching(/^It returns an iterator/), [], null]);
+  expect(lazy.publicError).toBeUndefined();
   expect(eager.trials).toHaveLength(1);
 });
 
