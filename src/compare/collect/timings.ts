@@ -5,6 +5,7 @@ import type { Cell, LabResult } from '../../results/format/schema.ts';
 import { screenFindings } from '../../results/text/finding-text.ts';
 import { type BasicCostId, basicCostsOf, similarCost } from '../../results/values/basic-costs.ts';
 import { acrossRuns } from '../../results/values/case-value.ts';
+import { SCENARIO_LAB } from '../../results/values/function-views.ts';
 import { nsPerOp } from '../../results/values/value.ts';
 import { type Case, isOversubscribed, keyOf } from '../cases.ts';
 import { placementLabel, type Suitability, suitabilityOf } from '../main-case.ts';
@@ -45,6 +46,8 @@ export class Timings {
     const { cell, plan, median, failure } = row;
     const lab = labLabel(record);
     const id = lab + keyOf(cell);
+    // The empty function beside a user's scenarios is no result of their lab.
+    if (record.lab.name === SCENARIO_LAB && isControl(cell, record)) return;
     // Other runs of the machine may have the case at the compared distance.
     if (exclusionOf(cell, record)?.word === CPUS_MOVED) return;
     if (failure === null ? !isRankable(cell, record) : !cell.checks.invariantsHeld) this.#excluded.add(id);
