@@ -91,19 +91,20 @@ function describeGains({ figure: farGain }: Verdict, found: Findings): Statement
   const [cached, textbook] = [CACHED, TEXTBOOK].map((ring) => pinnedCases(found, ring));
   if (cached.length < 2 || textbook.length !== cached.length) return undefined;
   const last = cached.length - 1;
-  const gains = cached.flatMap((row, at) => found.figure(row, textbook[at]));
+  const gains = cached.flatMap((row, at) => found.figure(row, textbook[at], { label: placementName(found, row.cell) }));
   const change = found.relativeGain([cached[last], textbook[last]], [cached[0], textbook[0]]);
   if (gains.length < cached.length || change === null) return undefined;
 
   const subject = 'The speedup from padding and caching';
-  const values = gains.map((gain, at) => `${statedValue(gain)} (${placementName(found, cached[at].cell)})`);
+  const values = gains.map((gain) => `${statedValue(gain)} (${gain.label})`);
   const direction = directionOf(found.record, { ...farGain, ...change });
   if (direction === 'unclear' || !staysBetweenEnds(gains))
-    return { sentence: `${subject} has no clear trend with the distance: it is ${listed(values)}` };
+    return { sentence: `${subject} has no clear trend with the distance: it is ${listed(values)}`, figure: gains[0] };
 
   const rises = direction === 'gain';
   return {
-    sentence: `${subject} ${rises ? 'rises' : 'falls'} with the distance, from ${values[0]} to ${values[last]}`,
+    sentence: `${subject} ${rises ? 'rises' : 'falls'} with the distance, to ${values[last]} from ${values[0]}`,
+    figure: gains[last],
     cause:
       rises && waitsLongerForTransfers(found, textbook[last], textbook[0])
         ? 'A cache-line transfer takes longer between distant CPUs, and the textbook ring needs more of them per item.'

@@ -32,9 +32,9 @@ test('both rings of the headline are measured at each distance, and the speedup 
 });
 
 test.for([
-  { textbookNs: 200, roundTripNs: 500, trend: /rises .* 4\.0x \(SMT siblings\) to 20x/, hasCause: true },
+  { textbookNs: 200, roundTripNs: 500, trend: /rises .* to 20x \(another socket\) from 4\.0x/, hasCause: true },
   { textbookNs: 200, roundTripNs: 100, trend: /rises/, hasCause: false },
-  { textbookNs: 20, roundTripNs: 500, trend: /falls .* 4\.0x \(SMT siblings\) to 2\.0x/, hasCause: false },
+  { textbookNs: 20, roundTripNs: 500, trend: /falls .* to 2\.0x \(another socket\) from 4\.0x/, hasCause: false },
   { textbookNs: 40, roundTripNs: 500, trend: /no clear trend/, hasCause: false },
 ])('the gain by distance with $textbookNs ns and round trips of $roundTripNs ns', (own) => {
   const [finding] = run(SERVER, BY_DISTANCE, acrossSockets(own.textbookNs, own.roundTripNs)).findings;
