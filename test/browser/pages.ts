@@ -60,7 +60,7 @@ export async function unfold(page: Page): Promise<void> {
   await page.evaluate(() => {
     for (const details of document.querySelectorAll('details')) details.open = true;
   });
-  await page.locator('figure:has(canvas):not(.live)').first().waitFor({ state: 'detached' });
+  await page.locator('figure:has(> .canvas):not(.live)').first().waitFor({ state: 'detached' });
 }
 
 /** What axe finds wrong with the page; it must have been opened with `bypassCSP`. */

@@ -14,6 +14,14 @@ import { describeInBrowser, unfold, violationsOf } from './pages.ts';
 const LABS = ['ringbuf', 'locks', 'counters', 'barriers', 'speedup'];
 const WINDOW = { viewport: { width: 1280, height: 800 } };
 
+async function hasColour(png: Buffer): Promise<boolean> {
+  const image = await loadImage(png);
+  const context = createCanvas(image.width, image.height).getContext('2d');
+  context.drawImage(image, 0, 0);
+  const { data } = context.getImageData(0, 0, image.width, image.height);
+  return data.some((red, at) => at % 4 === 0 && Math.abs(red - data[at + 2]) > 150);
+}
+
 describeInBrowser('the figures of a report', ({ folder, visit }) => {
   async function reportOf(lab: string, machine: keyof typeof MACHINES) {
     const { record } = inventedScreen(lab, MACHINES[machine], (name, { threads }) => 100 * name.length + 20 * threads);
@@ -44,11 +52,7 @@ describeInBrowser('the figures of a report', ({ folder, visit }) => {
   test('a curve is saved as a picture with its lines, and as CSV with its values', async () => {
     const { record, address } = await reportOf('locks', 'two L3 caches');
     const { messages } = await visit(address, WINDOW, async (page) => {
-      const image = await loadImage(await saved(page, 'PNG'));
-      const context = createCanvas(image.width, image.height).getContext('2d');
-      context.drawImage(image, 0, 0);
-      const { data } = context.getImageData(0, 0, image.width, image.height);
-      expect(data.some((red, at) => at % 4 === 0 && Math.abs(red - data[at + 2]) > 100)).toBe(true);
+      expect(await hasColour(await saved(page, 'PNG'))).toBe(true);
 
       const [{ rows, columns }] = record.overview.tables;
       const values = rows.flatMap(({ figures }) => figures.filter((_, at) => columns[at].threads));
@@ -56,6 +60,13 @@ describeInBrowser('the figures of a report', ({ folder, visit }) => {
       expect(lines.map((line) => Number(line['M/s'])).sort()).toEqual(values.map((value) => value?.estimate).sort());
     });
     expect(messages).toEqual([]);
+  });
+
+  test('on a phone, a table is saved as a picture with its bars', async () => {
+    const { address } = await reportOf('ringbuf', 'two CPUs');
+    await visit(address, { viewport: { width: 400, height: 800 } }, async (page) => {
+      expect(await hasColour(await saved(page, 'PNG'))).toBe(true);
+    });
   });
 
   test('on a phone, a wide table says that it scrolls, and keeps its first column', async () => {

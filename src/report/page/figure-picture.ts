@@ -60,7 +60,7 @@ async function markupImage(figure: HTMLElement, widthPx: number, heightPx: numbe
   const copy = figure.cloneNode(true) as HTMLElement;
   copy.querySelector('.save')?.remove();
   copy.classList.add('saved');
-  const layout = `:root { background: none; } :has(.saved):not(:root) { display: contents !important; }
+  const layout = `:root { background: none; } body, body :has(.saved) { display: contents !important; }
     .saved { width: ${widthPx}px; margin: 0 ${MARGIN_PX}px !important; } .saved > .caption { margin-top: 0 !important; }
     .wide::before { visibility: hidden; }`;
   const sheet = Object.assign(document.createElement('style'), {
