@@ -1,6 +1,7 @@
 /** An adapter gets the library's objects opened, in every command. It may also open them itself. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { EXIT } from '../../src/cli/terminal/failure.ts';
 import { ended, start } from '../cli/lab-process.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 
@@ -23,6 +24,7 @@ test.for(['shared', 'open(shared)'])('a lock that is taken from %s', { timeout: 
     ['lab', 'locks', file, '--list'],
   ]) {
     const { code, stdout, stderr } = await ended(start(command, ...words));
-    expect(code, stdout + stderr).toBe(0);
+    // A search of one second may be inconclusive.
+    expect([EXIT.done, EXIT.inconclusive], stdout + stderr).toContain(code);
   }
 });
