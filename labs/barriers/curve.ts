@@ -36,7 +36,7 @@ export const CURVE_FINDING: QuestionSpec = stepFinding(
       remarks: [
         threads === undefined
           ? undefined
-          : `With ${threads} or more threads, ${rival.curve.name} is the faster of the two`,
+          : `With ${threads}${threads < rival.to.cell.threads ? ' or more' : ''} threads, ${rival.curve.name} is the faster of the two`,
       ],
       furtherFigures: [rival.speedup],
       cause: isExplained

@@ -13,14 +13,14 @@ import {
   SLEEPS,
   type SummaryRow,
 } from '../../src/lab.ts';
-import { isFifo, isPlainSpinLock, isUnfair, isUsual } from './subjects.ts';
+import { isPlainSpinLock, isUnfair, isUsual, parksInOrder } from './subjects.ts';
 import { CURVE } from './tables.ts';
 
 export const CURVE_FINDING: QuestionSpec = throughputFinding({
   table: CURVE,
   // Every lock is slower with two threads than without contention.
   fromThreads: 2,
-  isFairRival: isFifo,
+  isFairRival: isPlainQueue,
   causeOf,
   priceOf,
 });
@@ -31,7 +31,7 @@ function causeOf(worst: Step, rival: Step, found: Findings): string | undefined 
     return `All waiters of ${worst.curve.name} compete for the same cache line, while each waiter of ${rival.curve.name} polls its own.`;
   const [few, many] = [worst.from, worst.to].map((row) => SLEEPS.quantity.measure(found, row, undefined)?.estimate);
   const beginsToSleep = few !== undefined && many !== undefined && !isUsual(few) && isUsual(many);
-  return isFifo(loser) && beginsToSleep
+  return parksInOrder(loser) && beginsToSleep
     ? `In a longer queue, the waiters of ${worst.curve.name} go to sleep, so a handoff must wake the next one.`
     : undefined;
 }

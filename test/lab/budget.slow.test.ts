@@ -26,6 +26,9 @@ const TWO_THREADS_S = 6;
 /** The lock lab also times every acquisition, in trials that cannot be sliced. */
 const COSTS_S = 7;
 
+/** The inner points of a quick run's curve. */
+const QUICK_CURVE_S = 5;
+
 const registry = await discover();
 const labs = await findLabs();
 const [quietMachine] = Object.values(MACHINES);
@@ -39,7 +42,8 @@ for (const [machine, synthetic] of Object.entries(MACHINES)) {
         const seconds = expectedS(settingsFor(effort, cells, cpus), cells, cpus);
         const tolerance = effort === 'default' && cpus > 2 ? TOLERANCE_WITH_CURVES : TOLERANCE;
         const has = (id: string) => sections.some(({ spec }) => spec.id === id);
-        const extraS = (has('two-threads') ? TWO_THREADS_S : 0) + (has('costs') && cpus > 16 ? COSTS_S : 0);
+        const curveS = effort === 'quick' && lab.overview?.tables[0].curve && cpus >= 4 ? QUICK_CURVE_S : 0;
+        const extraS = curveS + (has('two-threads') ? TWO_THREADS_S : 0) + (has('costs') && cpus > 16 ? COSTS_S : 0);
         expect(seconds, `${effort}, ${cells.length} cells`).toBeLessThan(tolerance * BUDGET_S[effort] + extraS);
       }
     });

@@ -43,7 +43,7 @@ test.for(['counters', 'ladder', 'latency', 'line-state', 'numa', 'pinning', 'rin
 );
 
 test('a new lab says which parameters follow the machine, and its cases match by that', () => {
-  const [adding] = counters.sections;
+  const [{ withCurve: _, ...adding }] = counters.sections;
   const sweep: typeof adding.sweep = ({ cpus }) => [{ threads: cpus, thinkNs: 10 * cpus }];
   const lab: LabSpec = { ...counters, name: 'new', sections: [{ ...adding, sweep }] };
   const keysOn = (one: LabSpec, cpus: 4 | 24) => casesOf(runOf(one, cpus, 'quick')).map(({ key }) => key);

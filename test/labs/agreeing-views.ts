@@ -44,8 +44,10 @@ function timesOf(text: string): [number, number] | undefined {
 }
 
 function printedTimes(tables: readonly OverviewTable[], id: string): [number, number][] {
-  const texts = tables.flatMap(({ rows }) =>
-    rows.flatMap(({ cells, values }) => values.filter((_, at) => cells[at] === id)),
+  const texts = tables.flatMap(({ rows, curve }) =>
+    rows
+      .flatMap(({ cells, values }) => values.filter((_, at) => cells[at] === id))
+      .map((text) => (curve?.quantity === 'throughput' ? `${text} M/s` : text)),
   );
   // A table of speedups does not print its baseline.
   if (texts.length === 0) return [[1, 1]];
@@ -94,6 +96,30 @@ function expectFromTables(
     numbers.filter((number) => !visible.has(number)),
     sentence,
   ).toEqual([]);
+}
+
+/** A finding about a curve names a row and two of its counts, and any loss or growth is that between their values. */
+function expectFromCurve(sentence: string, { cells, estimate }: Figure, { rows, heads }: OverviewTable) {
+  const row = rows.find((own) => cells.every((id) => own.cells.includes(id)))!;
+  const [to, from] = cells.map((id) => row.cells.indexOf(id));
+  const change = row.figures[to]!.estimate / row.figures[from]!.estimate;
+  expect(sentence).toContain(`From ${Number.parseInt(heads[from], 10)} to ${Number.parseInt(heads[to], 10)} threads`);
+  expect(row.figures[to]!.unit === 'ns' ? 1 / change : change, sentence).toBeCloseTo(estimate, 5);
+  const [, loss] = / loses (\d+) %/.exec(sentence) ?? [];
+  if (loss !== undefined) expect(sentence).toContain(`${row.name} loses ${Math.round(100 * (1 - change))} %`);
+}
+
+/** Returns the sentence without the throughputs that are the inverse of its cases' printed times. */
+function withoutThroughputs(sentence: string, { cells }: Figure, tables: readonly OverviewTable[]): string {
+  const times = cells.flatMap((id) => printedTimes(tables, id));
+  return sentence.replaceAll(/[\d.,]+(?: [kM])?\/s/g, (rate) => {
+    // The inverse of a rate is in microseconds, and a printed time in nanoseconds.
+    const [least, most] = timesOf(rate)!;
+    const follows = [1, 1000].some((scale) =>
+      times.some(([low, high]) => low <= scale * most && scale * least <= high),
+    );
+    return follows ? '' : rate;
+  });
 }
 
 /** A sentence's further ratios have no figure, so they may compare any two rows. */
@@ -207,12 +233,16 @@ export function expectAgreement(record: LabResult) {
   for (const finding of record.overview.findings.filter(restsOnTable)) {
     const { cause, figure, table } = finding;
     const sentence = findingText(finding);
+    if (/^From \d+ to \d+ threads/.test(sentence)) {
+      expectFromCurve(finding.sentence, figure, tables[table]);
+      continue;
+    }
     const cells = record.cells.filter(({ id }) => figure.cells.includes(id));
     const counts = cells.flatMap(({ threads, placement }) => [threads, new Set(placement.cpus).size]);
     const [claim, latency] = sentence.split(/(?:, and a|, but a|\. A) request and its response take /);
     const [, ...later] = claim.match(RATIO) ?? [];
     for (const ratio of later) expectFromOneColumn(ratio, tables[table]);
-    expectFromTables(claim, figure, tables, counts);
+    expectFromTables(withoutThroughputs(claim, figure, tables), figure, tables, counts);
     if (latency !== undefined) expectFromRoundTrips(latency, tables);
     // One interval follows the sentence, so it must say which ratio it is for.
     const ratios = sentence.match(RATIO) ?? [];
@@ -224,7 +254,7 @@ export function expectAgreement(record: LabResult) {
   }
   if (findings.length > 0) {
     expect(`${record.headline}.`).toBe(findingText(findings[0]));
-    expect(headlineCells(record.overview)).toEqual(findings[0].figure.cells);
+    expect(headlineCells(record.overview)).toEqual([...new Set(figuresOf(findings[0]).flatMap(({ cells }) => cells))]);
   }
   expectOneChoice(record);
 

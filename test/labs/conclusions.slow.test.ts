@@ -1,6 +1,5 @@
 /** What the labs conclude, held against their own tables. agreeing-views.slow.test.ts has all labs, machines and stored runs. */
 import { describe, expect, test } from 'vitest';
-import { referenceSide } from '../../src/compare/reference-runs.ts';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
 import { findingText } from '../../src/results/text/finding-text.ts';
 import { createRandom } from '../../src/stats/random.ts';
@@ -12,7 +11,7 @@ import { storedRuns } from './stored-runs.ts';
 const SEED = Number(process.env.SEED ?? 1);
 const LAPTOP = { shape: { coresPerL3: 8, threadsPerCore: 2 } };
 /** Those of the lock's choice. */
-const sections = ['choosing', 'scaling'];
+const sections = ['choosing', 'threads'];
 
 const xeon = new Map(storedRuns('reports/gallery/xeon-kvm-2c'));
 
@@ -38,11 +37,9 @@ test('where mutex() is last of eight, screen and page say what it costs, and sti
 });
 
 test('a row that stands in for the object is named with its workload, if other tables have it too', async () => {
-  const [{ record }] = referenceSide('xeon-2s.simulated', new Set(['locks']))!.runs;
-  const { overview } = await reconcluded(record);
-  expect(overview?.choice?.sentence).toContain(
-    'algorithm is futex. With 88 threads (200 ns in the lock, 1 µs outside)',
-  );
+  const choice = { effort: 'quick', backends: ['wasm'], isSimulated: true } as const;
+  const { overview } = inventedScreen('locks', { shape: { coresPerL3: 8 }, choice }, () => 1000).record;
+  expect(overview?.choice?.sentence).toContain('With 8 threads (200 ns in the lock, 1 µs outside), its stand-in futex');
 });
 
 test('a raw ring that beats ring() is offered with what it lacks', () => {
@@ -54,7 +51,9 @@ test('a raw ring that beats ring() is offered with what it lacks', () => {
 });
 
 test('the code on the screen is the object’s, even if a spin lock is far faster', () => {
-  const { text, record } = inventedScreen('locks', { ...LAPTOP, sections }, (name) => (name === 'mcs' ? 100 : 550));
+  const { text, record } = inventedScreen('locks', { ...LAPTOP, sections, choice: { effort: 'quick' } }, (name) =>
+    name === 'mcs' ? 100 : 550,
+  );
   expect(text).toContain('by 16 threads, mcs is 5.5x as fast as mutex()');
   expect(text.slice(text.indexOf('import '))).toBe("import { mutex } from 'crosscore'; const lock = mutex();");
   expect(record.overview.choice?.alternative?.sentence).toMatch(/use mcs only if each thread is pinned to its own CPU/);

@@ -33,6 +33,7 @@ describe.for([
     ]);
     expect(curve.rows.flatMap(({ figures }) => figures.slice(0, points.length))).not.toContain(null);
     expect(record.overview.findings[0].table).toBe(0);
+    expect(record.overview.choice?.sentence).toMatch(/^In your own program, use/);
     if (effort === 'default')
       expect([curve.rows.length, next.title]).toEqual([rows, expect.stringMatching(/with 16 threads$/)]);
   });
@@ -103,6 +104,18 @@ test('the barrier lab says from how many threads on the rounds beat the counter'
     name === 'dissemination' ? 100 * Math.log2(threads) : 50 * threads,
   );
   expect(findingText(finding)).toMatch(/8\.0x with central.* 4\.0x with dissemination\. With 8 or more threads/);
+});
+
+test('below a curve, each finding of the barrier lab compares two cases of one workload', () => {
+  const findings = findingsOn(
+    'barriers',
+    { shape: { coresPerL3: 4 } },
+    (_, { params }) => params.workNs + (params.spins === 0 ? 30_000 : 300),
+  );
+  expect(findings.slice(1).map(({ sentence }) => sentence)).toEqual([
+    expect.stringMatching(/^With 4 threads in a tight loop, a barrier .*Atomics\.wait at once/),
+    expect.stringMatching(/adds 30 µs to a phase of 100 µs, and spinning adds less than 5\.0 µs/),
+  ]);
 });
 
 test('the barrier lab subtracts the work of a phase, and gives a bound within its error', () => {

@@ -22,7 +22,13 @@ import { registry, subjects } from './invented-runs.ts';
 
 /** The recorded machines have two CPUs. With them, `postMessage` pays even for the shortest measured unit. */
 const UNMEASURED = [
+  'barriers 7 central',
+  'barriers 7 dissemination',
+  'counters 7 fetch-add',
+  'counters 7 striped',
   'latency 4 factor',
+  'locks 6 ticket',
+  'locks 6 mcs',
   'numa 4',
   'numa 5',
   'numa 6 round trip',

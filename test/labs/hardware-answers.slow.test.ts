@@ -16,10 +16,16 @@ describe('speedup', () => {
     inventedScreen('speedup', { sections: ['picture'], ...machine }, timing);
 
   test.for([
-    ['smt', '8 cores give 8.0x; 8 SMT siblings add another 1.3x.'],
-    ['hybrid', '6 fast cores give 6.0x; 4 slow cores add another 1.3x.'],
-    ['mac', 'This machine has 6 fast cores, and 6 unpinned threads give 6.0x; 4 more threads add another 1.2x.'],
-    ['sockets', '8 cores of one socket give 8.0x; 8 remote cores add another 1.9x; 16 SMT siblings add another 1.2x.'],
+    ['smt', '8 cores give a speedup of 8.0x; 8 SMT siblings raise it to 10x.'],
+    ['hybrid', '6 fast cores give a speedup of 6.0x; 4 slow cores raise it to 7.8x.'],
+    [
+      'mac',
+      'This machine has 6 fast cores, and 6 unpinned threads give a speedup of 6.0x; 4 more threads raise it to 7.2x.',
+    ],
+    [
+      'sockets',
+      '8 cores of one socket give a speedup of 8.0x; 8 remote cores raise it to 15x; 16 SMT siblings raise it to 18x.',
+    ],
   ] as const)('says what the remaining CPUs add: %s', ([name, sentence]) => {
     const { record, tables } = run(USUAL[name]);
     expect(findingText(screenFindings(record.overview)[1])).toBe(sentence);
@@ -28,10 +34,12 @@ describe('speedup', () => {
 
   test('opens its page with the marked curve, and draws each thread’s share', async () => {
     const { record } = run({ ...USUAL.sockets, sections: ['picture', 'choosing'] });
-    const { page, chart } = await renderReport(record, { fileName: 'run.json', sha256: '' });
-    expect(/<figure[^>]*>/.exec(page)?.[0]).toContain('s-picture-scaling');
-    const annotations = { 'one socket': { xMin: 8 }, 'all cores': { xMin: 16 }, cpus: { xMin: 32 } };
-    expect(chart?.chart.options).toMatchObject({ plugins: { annotation: { annotations } } });
+    const { page } = await renderReport(record, { fileName: 'run.json', sha256: '' });
+    expect(/<figure[^>]*>/.exec(page)?.[0]).toContain('curve-panels');
+    const marks = record.overview.tables[0].columns.flatMap(({ threads, boundary }) =>
+      boundary ? [[boundary, threads]] : [],
+    );
+    expect(Object.fromEntries(marks)).toEqual({ 'one socket': 8, 'all cores': 16, 'all CPUs': 32 });
     expect(/static-split, thread 0: [\d.]+ %/.exec(page)?.[0]).toContain('6.1 %');
   });
 
@@ -48,10 +56,8 @@ describe('speedup', () => {
   });
 
   test('credits nothing to siblings if the curve skips the last core', () => {
-    const { text } = run({ ...USUAL.smt, choice: { effort: 'quick' } });
-    expect(text).toContain(
-      '16 threads on 8 cores compute the Mandelbrot set 10x as fast as one. The CPUs are the limit',
-    );
+    const { text } = run({ ...USUAL.smt, choice: { threads: [1, 2, 16] } });
+    expect(text).toMatch(/16 threads on 8 cores compute the Mandelbrot set 10x as fast as one\..* CPUs are the limit/);
     expect(text).not.toContain('siblings');
   });
 
@@ -60,7 +66,7 @@ describe('speedup', () => {
     expect(run(machine).text).toContain('busiest thread does 40 % of the work, instead of 25 %');
     const exponents: Record<string, number> = { 'every-unit': 1, 'shared-index': 0.5 };
     const { text } = run(machine, (subject, { threads }) => 10_000 / threads ** (exponents[subject] ?? 0));
-    expect(text).toContain('Dividing the job costs speed: threads that share no work reach 4.0x');
+    expect(text).toContain('dividing the job costs speed: threads that share no work reach 4.0x');
     expect(text).toContain('2.0x as fast as a static split');
     expect(text).not.toContain('busiest');
   });

@@ -28,7 +28,7 @@ describe.for([...labs.values()].filter(({ name }) => !COUNTING.includes(name)))(
   test.for(['quick', 'default'] as const)('%s', (effort) => {
     const record = concluded(lab, recordOf(invent(lab, ONE_NODE, effort), spread));
     const { headline, overview, sections } = record;
-    expect(headline).toMatch(/\dx as |takes [\d.]+ ns|no clear gain/);
+    expect(headline).toMatch(/\dx (?:as|the throughput) |takes [\d.]+ ns|no clear gain/);
     expect(headline).not.toMatch(/undefined|NaN|\{|\.$/);
     expect(headline.split('. ').length).toBeLessThanOrEqual(2);
     const cited = sections.filter(({ cells }) => headlineCells(overview).some((id) => cells.includes(id)));

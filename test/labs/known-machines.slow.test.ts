@@ -88,9 +88,10 @@ describe.each([
       // The title takes three more lines.
       const lines = linesOf((output) => printResult(output, record, screen, {}));
       // A table of workloads comes on top of the usual 40 lines (docs/development.md).
-      // With four or more CPUs, the lock lab shows its three costs as well as its curves.
-      const costLines = screen.tables.some(({ sections }) => sections?.includes('costs')) ? 4 : 0;
-      const maxLines = screen.tables[0].shaded ? lines.indexOf('') + 37 + costLines : 50;
+      // So does a curve.
+      const onTop = screen.tables.findIndex(({ shaded }) => shaded);
+      const ends = [...lines.keys()].filter((at) => lines[at] === '');
+      const maxLines = onTop < 0 ? 50 : ends[onTop] + 41;
       expect(lines.length, lines.join('\n')).toBeLessThanOrEqual(maxLines);
     }
   });
@@ -102,7 +103,7 @@ test('two locks are compared at each thread count', () => {
     subject === 'mcs' ? 1200 / Math.min(threads, 4) : mutexNs(threads),
   );
   const found = new Findings(record, subjects);
-  const usual = { section: 'scaling', subject: 'mutex()' };
+  const usual = { section: 'threads', subject: 'mutex()' };
 
   const at = (subject: string, threads: number) => pick(found, { ...usual, subject, threads });
   const pairs = [

@@ -43,10 +43,14 @@ describe.for(Object.entries(MACHINES))('on %s', ([, topology]) => {
     for (const effort of ['quick', 'default'] as const) {
       const [few, many] = [small, topology].map((machine) => planOf(lab, machine, { effort }));
       const sections = many.sections.map(({ spec }) => spec.id);
-      expect(sections).toEqual(expect.arrayContaining(few.sections.map(({ spec }) => spec.id)));
+      // A section may give its time to the lab's curve.
+      const kept = few.sections.filter(({ spec }) => spec.withCurve === undefined);
+      expect(sections).toEqual(expect.arrayContaining(kept.map(({ spec }) => spec.id)));
       expect(new Set(sections).size).toBe(sections.length);
       for (const { cells } of many.sections) expect(new Set(cells).size).toBe(cells.length);
-      if (studiesOversubscription(lab) && crowds(few)) expect(crowds(many), effort).toBe(true);
+      // No table of counters shows oversubscription, so beside their curve it needs --thorough.
+      if (studiesOversubscription(lab) && lab.name !== 'counters' && crowds(few))
+        expect(crowds(many), effort).toBe(true);
       const allowed = new Set([null, ...topology.cpus.filter((cpu) => cpu.allowed).map(({ id }) => id)]);
       expect(many.cells.flatMap(({ placement }) => placement.cpus).filter((cpu) => !allowed.has(cpu))).toEqual([]);
     }

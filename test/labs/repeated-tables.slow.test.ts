@@ -15,6 +15,7 @@ test.for(gallery)('$path', async ({ record }) => {
   const files = [...record.subjects.map(({ file }) => file), ...record.cells.map(({ scenarioFile }) => scenarioFile)];
   expect(files.filter((file) => !existsSync(file ?? ''))).toEqual([]);
 
+  if (record.hasStoredText) return; // the lab no longer plans these tables
   for (const { title, sections = [], rows } of record.overview?.tables ?? []) {
     const [, printed] = /--section "?([\w,-]+)/.exec(repeatCommand(record, sections)!)!;
     for (const text of [printed, title]) {
