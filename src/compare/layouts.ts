@@ -7,7 +7,7 @@ import { type ComparedFinding, findingsTable, findingsVerdict } from './findings
 import { speedVerdict } from './headline.ts';
 import type { MachineValues } from './lab-tables/joined-table.ts';
 import type { MachineCurves } from './lab-tables/machine-curves.ts';
-import { citedKeyRows } from './machine-verdict.ts';
+import { citedKeyRows, verdictSentences } from './machine-verdict.ts';
 import type { OtherAnswer } from './other-answers.ts';
 import type { Side } from './read-sides.ts';
 import type { KeyRow, LabComparison } from './schema.ts';
@@ -86,19 +86,20 @@ function oneLabLayout(comparison: LabComparison, sides: readonly Side[], lab: Co
   const hasCost = ({ cell, record }: Occurrence): boolean => basicCostsOf(cell, record).length > 0;
   const isInTable = hasOwnCosts && rows.length === 1 && casesIn([table]).some(hasCost);
   const keyRows = isInTable ? [] : rows;
+  // The table's sentences may have said already that more than the machines differs.
+  const isDifferenceSaid = ofTable.length > 0 && table.rows.every(({ lead }) => lead === undefined || lead.differs);
+  const hasClearRow = table.rows.some(({ lead }) => lead?.verdict === 'faster');
+  const sentencesOn = isDifferenceSaid && hasClearRow ? verdictSentences : speedVerdict;
   const ofRows =
     ofTable.length > 0 && rows.every(({ verdict }) => verdict !== 'faster')
       ? []
-      : speedVerdict({ ...comparison, keyRows: rows });
+      : sentencesOn({ ...comparison, keyRows: rows });
 
   const answer = strategyAnswer(workloads, titlesOf(comparison));
   // The answer names a sole winner, whose values are in the lab's own table.
   const needsWinners = answer !== null && (lab.shaded.length > 0 || soleWinner(workloads) === undefined);
   return {
-    speed:
-      ofRows.length > 0 && !table.rows.some(({ lead }) => lead?.verdict === 'faster')
-        ? ofRows
-        : [...ofTable, ...ofRows],
+    speed: ofRows.length > 0 && !hasClearRow ? ofRows : [...ofTable, ...ofRows],
     changes: [answer ?? [], findings.some(isShared) ? findingsVerdict(findings, comparison) : []].flat(),
     tables: [
       table,

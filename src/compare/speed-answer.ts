@@ -166,6 +166,8 @@ function unmetCondition({ differs, runs }: SpeedRow, pair: readonly number[]): s
 function rowsText(rows: readonly RowLead[], all: readonly RowLead[]): string {
   const texts = [...Map.groupBy(rows, ({ group }) => group)].map(([group, own]) => {
     const names = listed(own.map(({ name }) => (name.includes(' ') ? `“${name}”` : name)));
+    if (own[0].tableRow.threads !== undefined && group !== undefined)
+      return `${names} ${groupsText([own[0].tableRow])}`;
     return all.some((other) => other.group !== group) ? `${names} in “${group}”` : names;
   });
   return listed(texts);

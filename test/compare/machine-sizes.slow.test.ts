@@ -33,9 +33,11 @@ function runOf(which: string | LabSpec, cpus: 4 | 88, effort: Effort = 'quick', 
 }
 
 const sidesOf = (...records: LabResult[]) => records.map((record) => sideOf([record]));
-/** The labs with only their sections that oversubscribe, each from the default preset on. */
+/** The labs with only their sections that oversubscribe, each from the default preset on, and planned as without a curve. */
 const crowding = [...labs.values()].flatMap((lab): LabSpec[] => {
-  const sections = lab.sections.flatMap((one) => (one.crowds ? [{ ...one, effort: 'default' as const }] : []));
+  const sections = lab.sections.flatMap(({ withCurve: _, ...section }) =>
+    section.crowds ? [{ ...section, effort: 'default' as const }] : [],
+  );
   return sections.length > 0 ? [{ ...lab, sections }] : [];
 });
 const counters = crowding.find(({ name }) => name === 'counters') as LabSpec;

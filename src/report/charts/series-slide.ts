@@ -55,7 +55,8 @@ export function drawSeriesSlide({ headline, table, notes }: SeriesSlide): Buffer
     const panelPx = (CONTENT_PX - namesPx) / groups.length;
     for (const [at, [group = '', rows]] of groups.entries()) {
       const panel = { left: MARGIN_PX + namesPx + at * panelPx, width: panelPx - GAP_PX / 2, top, rowPx };
-      const lines = wrap(context, group, PANEL_HEAD, panel.width).slice(0, 2).toReversed();
+      const [first = '', ...rest] = wrap(context, group, PANEL_HEAD, panel.width);
+      const lines = rest.length > 0 ? [rest.join(' '), first] : [first];
       for (const [nth, line] of lines.entries()) {
         const y = top - LABEL_GAP_PX - (nth + 0.5) * LINE_HEIGHT * PANEL_HEAD.sizePx;
         write(context, line, panel.left, y, PANEL_HEAD, panel.width);
