@@ -36,7 +36,8 @@ async function inspect(exports: unknown): Promise<Inspected | string[] | { share
   if (probe === 'async-methods') return asyncMethods(await withOpenedObjects(adapterIn(exports), prepared), shape);
   if (probe === 'two-instances')
     return { sharesState: await sharesState(await withOpenedObjects(adapterIn(exports), prepared), shape) };
-  const found = inspectExports(exports, { ...HOST, openObjects: await openerFor(prepared) });
+  const open = await openerFor(prepared);
+  const found = inspectExports(exports, { ...HOST, openObjects: (clone) => open(clone) });
   if (!('scenarios' in found)) return found;
   const scenarios: ScenarioShape[] = [];
   const byName = scenariosIn(exports);
