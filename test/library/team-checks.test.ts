@@ -92,14 +92,16 @@ test('if setData comes while loops are pending, the next call fails for their wr
   expect(threads.collect('firstOfRow', EACH, 0)).toEqual([3, 3]);
 });
 
-test('a program that ends after a write exits with an error', () => {
+const ENDINGS = ['globalThis.kept = threads', 'process.exit(0)', 'await threads.close({ force: true })'];
+
+test.for(ENDINGS)('a program that ends with %s after a write exits with an error', (ending) => {
   const program = `
     import { team } from '${new URL('../../src/library/index.ts', import.meta.url)}';
     const threads = await team('${LOOPS}', { threads: 2, data: { rows: [[1], [2]] } });
     process.uptime = () => 0;
     for (const writer of [-1, 1]) threads.for('writeAt', { to: 2, schedule: 'static' }, writer);
     console.log('no error yet');
-    globalThis.kept = threads;`;
+    ${ending};`;
   const url = `data:text/javascript,${encodeURIComponent(program)}`;
   const { status, stdout, stderr } = spawnSync(process.execPath, ['-e', `import("${url}")`], { encoding: 'utf8' });
   expect([status, stdout.trim(), stderr]).toEqual([1, 'no error yet', expect.stringContaining(LOST)]);

@@ -5,7 +5,7 @@ import { allocateWords } from '../memory/blocks.ts';
 import type { ErrorCode } from '../memory/errors.ts';
 import { unpack } from '../values/notes.ts';
 import { onAbort } from '../waiting/on-abort.ts';
-import { type NumericArray, toPortable } from './pool-arrays.ts';
+import { isShared, type NumericArray, toPortable } from './pool-arrays.ts';
 import { failure, uncloneableItem } from './pool-errors.ts';
 import type { Items } from './pool-items.ts';
 import { CHUNK, type Chunk, FAILED, type Failure, type Results, type Target, type Task } from './pool-messages.ts';
@@ -15,6 +15,9 @@ import { Posted, Unpacked } from './pool-values.ts';
 const [SHORTEST_MS, LONGEST_MS] = [0.5, 5];
 /** Between the two, a chunk is this part of a thread's share of what is left, as later items may take longer. */
 const PARTS = 4;
+
+/** A subclass, such as a matrix, may give `set` another meaning. */
+const copyInto: (elements: NumericArray, offset: number) => void = Int8Array.prototype.set as never;
 
 export interface MapOptions {
   /**
@@ -174,7 +177,7 @@ export class Job {
     const { output, scratch } = this.items;
     if (results) for (let at = 0; at < count; at++) this.#found[first + at] = results[at];
     // plain: the reply has published these elements
-    else if (output !== this.into) this.into!.set(output!.subarray(first, first + count), first);
+    else if (!isShared(this.into!)) copyInto.call(this.into, output!.subarray(first, first + count), first);
     this.#done += count;
     this.#itemsPerMs = count / elapsedMs;
     this.#context?.runInAsyncScope(() => this.#options.onProgress?.(this.#done, this.#total));

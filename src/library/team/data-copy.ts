@@ -43,7 +43,7 @@ const counted = /* @__PURE__ */ new WeakSet<ArrayBufferLike>();
  * @throws TypeError if the data cannot be cloned, or has memory that is not shared.
  */
 export function copyOf(data: unknown): DataCopy {
-  const copy = requireCloneable(() => Copy.of(data, {}));
+  const copy = requireCloneable(() => Copy.of(data, { errorsNeedSharing: true }));
   let newBytes = 0;
   for (const part of copy.binaries) {
     const buffer = bufferOf(part);

@@ -3,6 +3,7 @@
 import { types } from 'node:util';
 import { codedError, typeError } from '../memory/errors.ts';
 import { quoted } from '../memory/quoted.ts';
+import { amongExitListeners } from '../threads/exit.ts';
 import { nowMs, perThread } from '../threads/host.ts';
 import { atProgramEnd } from '../threads/program-end.ts';
 import { cloneValue } from '../values/clone.ts';
@@ -78,6 +79,19 @@ export function nestedLoop(): Error {
 
 function ignore(): void {}
 
+/** The teams of this thread whose threads have not been asked to end. */
+const openTeams = new Set<TeamLoops>();
+
+/** `process.exit()` waits for no thread, but a write must still fail the program. */
+function reportLastWrites(): void {
+  for (const loops of openTeams) {
+    const found = loops.findLastWrite();
+    if (!found) continue;
+    console.error(found);
+    process.exitCode ||= 1;
+  }
+}
+
 export class TeamLoops {
   readonly #size: number;
   readonly #threads: TeamThreads;
@@ -126,6 +140,8 @@ export class TeamLoops {
       if (!types.isAsyncFunction(body) && !types.isGeneratorFunction(body)) this.#indices.set(this.#names[at], at);
     this.#latestData = data;
     this.#useTeamData(data);
+    openTeams.add(this);
+    amongExitListeners(reportLastWrites);
     this.#forgetProgramEnd = atProgramEnd(() => {
       const found = this.#announceEnd();
       return () => {
@@ -212,6 +228,7 @@ export class TeamLoops {
   }
 
   async close(isForced: boolean): Promise<void> {
+    const foundEarly = isForced && this.findLastWrite();
     if (isForced) {
       this.#ending = codedError(
         'ERR_CROSSCORE_CLOSED',
@@ -227,20 +244,27 @@ export class TeamLoops {
       if (found) throw found;
     });
     await this.#closing;
+    if (foundEarly) throw foundEarly;
   }
 
-  /** Returns the error of the last check, which must not keep the threads from ending. */
-  #announceEnd(): unknown {
-    this.#closing ??= Promise.resolve();
+  /** Returns the error of the last check, which must not keep the threads from ending. A running loop rules the check out. */
+  findLastWrite(): unknown {
     try {
-      this.#checkAll();
+      if (this.#pending === 0 && !nesting.isInLoop) this.#checkAll();
       return undefined;
     } catch (error) {
       return error;
-    } finally {
-      this.#threads.postEnd();
-      this.#caller.announceData();
     }
+  }
+
+  /** Returns what `findLastWrite` finds. */
+  #announceEnd(): unknown {
+    this.#closing ??= Promise.resolve();
+    openTeams.delete(this);
+    const found = this.findLastWrite();
+    this.#threads.postEnd();
+    this.#caller.announceData();
+    return found;
   }
 
   #requireOpen(): void {

@@ -6,6 +6,7 @@
  * twice is copied once, so the copy takes no more memory than the value. What serializing would lose goes into notes.
  */
 import { types } from 'node:util';
+import { typeError } from '../memory/errors.ts';
 import { typeName } from '../memory/quoted.ts';
 import { type Binary, type BufferRules, bufferOf, isBinary, replaceBuffers } from './buffers.ts';
 import { cloneValue } from './clone.ts';
@@ -13,11 +14,27 @@ import { Copies } from './copies.ts';
 import { createDate, readTime } from './dates.ts';
 import { isError, takeErrorApart } from './errors.ts';
 import { type Collection, type Fields, fillCollection, type Key, type Notes, type Packed } from './notes.ts';
-import { copyByKeys, isDense, isHandle, isJsonPrimitive, isOrdinary, isPlainObject, isSimpleArray } from './parts.ts';
+import {
+  copyByKeys,
+  hasOwnGetter,
+  isDense,
+  isHandle,
+  isJsonPrimitive,
+  isOrdinary,
+  isPlainObject,
+  isSimpleArray,
+} from './parts.ts';
 import { isCloneableView, uncloneableView } from './views.ts';
 
 /** The walk recurses up to this depth. V8's serializers recurse without a limit, so a deeper value is flattened for them. */
 const MAX_DEPTH = 200;
+/**
+ * Getters can create objects without end. One below this depth keeps the walk recursing, so that such a value overflows the
+ * stack, as in `structuredClone`, instead of the heap.
+ */
+const GETTER_DEPTH = MAX_DEPTH - 16;
+/** Below this depth in an error, an object with a getter is copied or left out as a whole, for the same reason. */
+const OPTIONAL_GETTER_DEPTH = 4;
 /**
  * An item of a list with no more fields is copied again faster than it is remembered. One in so many is remembered all the
  * same, so that an object that many items refer to is soon found.
@@ -34,6 +51,8 @@ export interface Rules extends BufferRules {
   readonly isThrown?: boolean;
   /** A transport that carries only bytes throws its own error for what it cannot carry, such as shared memory. */
   readonly refuse?: (found: string, key: Key) => never;
+  /** Whether the fields of an error are left out if they have memory that is not shared. */
+  readonly errorsNeedSharing?: boolean;
   /** Returns what takes the place of a new array that has only numbers. */
   readonly adoptNumbers?: (numbers: number[]) => number[];
 }
@@ -58,6 +77,7 @@ export class Copy implements Packed {
   /** Whether this walk only tries whether a field of an error can be copied. */
   readonly #isTrial: boolean;
   #isDeep = false;
+  #isInError = false;
   // Most values need none of these lists.
   #deferred: (() => void)[] | undefined;
   #binarySlots: Slot[] | undefined;
@@ -84,7 +104,7 @@ export class Copy implements Packed {
     this.#rules = rules;
     this.notes = notes;
     this.objects = new Copies(known);
-    this.#isTrial = known !== undefined;
+    this.#isTrial = this.#isInError = known !== undefined;
   }
 
   /** What is posted for it. */
@@ -100,6 +120,7 @@ export class Copy implements Packed {
   #finish(): void {
     this.#runDeferred();
     // These come last, so that an object that is also outside an error loses nothing. The list grows meanwhile.
+    this.#isInError = true;
     if (this.#optionalSlots)
       for (const [holder, key, depth] of this.#optionalSlots) this.#copyOrOmit(holder, key, depth);
     if (this.#binarySlots) this.#placeBinaries(this.#binarySlots);
@@ -161,12 +182,18 @@ export class Copy implements Packed {
       if (typeof field === 'object' && field !== null) {
         if (isHandle(copy)) return this.#borrowHandle(object, key);
         this.objects.add(object, copy);
-        this.#fillFields(copy, count, depth);
+        const recurses = depth > GETTER_DEPTH && hasOwnGetter(object);
+        this.#isDeep ||= recurses;
+        this.#fillFields(copy, count, recurses ? GETTER_DEPTH : depth);
         return copy;
       }
       // biome-ignore lint/suspicious/noPrototypeBuiltins: V8 optimizes only this form away inside `for … in`
       if (Object.prototype.hasOwnProperty.call(copy, name)) this.#notePrimitive(field, name);
       count++;
+    }
+    if (count === 0 && !isPlainObject(object)) {
+      this.isJson = false;
+      return this.#copyOpaque(object, key); // In Node.js 20, the constructor of an iterator is Object.
     }
     this.size += count;
     return this.objects.add(object, copy);
@@ -286,7 +313,8 @@ export class Copy implements Packed {
           !this.#rules.refuse &&
           !types.isProxy(field) &&
           (Array.isArray(field) || isPlainObject(field)) &&
-          !isHandle(field)
+          !isHandle(field) &&
+          !(depth > OPTIONAL_GETTER_DEPTH && hasOwnGetter(field))
         ) {
           holder[key] = this.#copyOptionalFields(field, depth + 1);
           return;
@@ -314,6 +342,7 @@ export class Copy implements Packed {
   #noteBinary(part: Binary, holder: Fields, key: Key): Binary {
     const buffer = bufferOf(part);
     if (types.isSharedArrayBuffer(buffer)) this.#rules.refuse?.('shared memory', key);
+    else if (this.#isInError && this.#rules.errorsNeedSharing) throw typeError('The memory is not shared.');
     else if (buffer.byteLength === 0 && this.#isTrial) cloneValue(part); // It throws if the buffer is detached.
     this.#binarySlots ??= [];
     this.#binarySlots.push([holder, key]);

@@ -26,6 +26,10 @@ export function isOrdinary(object: object): boolean {
   return (Object.keys(object).length > 0 && !Object.hasOwn(object, 'constructor')) || isPlainObject(object);
 }
 
+export function hasOwnGetter(object: object): boolean {
+  return Object.keys(object).some((key) => Object.getOwnPropertyDescriptor(object, key)?.get !== undefined);
+}
+
 /** Whether it is a shared object, opened or not. Importing its class would slow down the start of every thread. */
 export function isHandle(object: object): boolean {
   return Object.hasOwn(object, 'seats') && Object.getOwnPropertyDescriptor(object, 'layout')?.value === LAYOUT_VERSION;

@@ -138,3 +138,17 @@ test('the memory of a failed map is not reused, as an item may still be running'
   await expect(workers.map(numbers, fails, { into: numbers, chunk: 1 })).rejects.toThrow('four');
   expect(release).not.toHaveBeenCalled();
 });
+
+test.for([ArrayBuffer, SharedArrayBuffer])(
+  '%# `into` may be a subclass with its own constructor and `set`',
+  async (Memory) => {
+    class Matrix extends Float64Array {
+      constructor(rows: number, columns: number) {
+        super(new Memory(8 * rows * columns) as ArrayBuffer);
+      }
+      override set(): void {}
+    }
+    const into = await workers.map([1, 2, 3, 4], moduleOf('(n) => 2 * n'), { into: new Matrix(2, 2) });
+    expect([...into]).toEqual([2, 4, 6, 8]);
+  },
+);

@@ -124,3 +124,26 @@ test("a pool carries Node.js's own objects", async () => {
   for (const copy of [await tasks.run('echo', value), await first(tasks.map('echo', [value]))] as (typeof value)[])
     expect([await copy.blob.text(), copy.histogram.max]).toEqual(['abc', 5]);
 });
+
+test('getters that create objects without end overflow the stack, and not the heap', async () => {
+  const node = (): object => ({
+    get children() {
+      return [node(), node()];
+    },
+  });
+  for (const roundTrip of Object.values(ROUND_TRIPS)) await expect(roundTrip(node())).rejects.toThrow(/stack/i);
+  const [error] = (await ROUND_TRIPS.run(Object.assign(new Error('lost'), { tree: node() }))) as Error[];
+  expect(error.message).toBe('lost');
+});
+
+test('an iterator is refused, also where its constructor is Object, as in Node.js 20', async () => {
+  const keys = new Map([[1, 2]]).keys();
+  Object.defineProperty(keys, 'constructor', { value: Object });
+  for (const roundTrip of Object.values(ROUND_TRIPS)) await expect(roundTrip({ keys })).rejects.toThrow();
+});
+
+test("an error in a team's data arrives without the memory that is not shared", async () => {
+  const error = Object.assign(new Error('failed'), { status: 2, stdout: Buffer.from('text') });
+  const [copy] = (await ROUND_TRIPS['team data']({ error })) as { error: Error }[];
+  expect({ ...copy.error }).toEqual({ status: 2 });
+});
