@@ -18,7 +18,7 @@ async function tablesOf(lab: string): Promise<readonly OverviewTable[]> {
 }
 
 test.for([
-  ['ringbuf', 0, 'The benchmark ran with 1024 slots and a backoff of 32 pauses (2.4 µs).'],
+  ['ringbuf', 0, 'The benchmark ran with 1024 slots.'],
   ['false-sharing', 0, 'The benchmark ran in a tight loop.'],
   ['rwlocks', 1, 'The benchmark ran with 90 % reads, 1 µs of work inside the lock and 1 µs of work outside the lock.'],
 ] as const)('table %#, of %s, states its workload in a sentence', async ([lab, at, caption]) => {

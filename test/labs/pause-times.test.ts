@@ -13,15 +13,15 @@ const RINGS = { shape: {}, sections: ['one-at-a-time'] };
 const alu = (value: number) => [{ name: 'alu, before', value, unit: 'ns' }];
 
 test.for<[string, Partial<LabResult>, 'js' | 'wasm', string, string]>([
-  ['measured', { pauseNs: { js: 40, wasm: 100 }, controls: alu(1) }, 'wasm', 'pauses (3.2 µs)', 'about 300 µs'],
-  ['measured in JavaScript', { pauseNs: { js: 40, wasm: 100 } }, 'js', 'pauses (1.3 µs)', 'about 120 µs'],
-  ['estimated for an older file', { controls: alu(1) }, 'wasm', 'pauses (2.2 µs)', 'about 200 µs'],
-  ['unknown', { controls: alu(1) }, 'js', 'pauses.', '3,000 pauses'],
+  ['measured', { pauseNs: { js: 40, wasm: 100 }, controls: alu(1) }, 'wasm', '3.2 µs', 'about 300 µs'],
+  ['measured in JavaScript', { pauseNs: { js: 40, wasm: 100 } }, 'js', '1.3 µs', 'about 120 µs'],
+  ['estimated for an older file', { controls: alu(1) }, 'wasm', '2.2 µs', 'about 200 µs'],
+  ['unknown', { controls: alu(1) }, 'js', '32 pauses', '3,000 pauses'],
 ])('backoffs and naps follow from a pause that is %s', ([, fields, backend, backoff, nap]) => {
   const choice = { backends: [backend] };
   const change = (record: LabResult) => upgradeRun({ ...record, ...fields });
   const rings = inventedScreen('ringbuf', { ...RINGS, choice }, () => 100, change);
-  expect(rings.tables[0].caption).toContain(`backoff of 32 ${backoff}`);
+  expect(rings.tables[0].notes.join(' ')).toContain(`backs off for ${backoff}.`);
   const locks = inventedScreen('locks', { shape: {}, sections: ['contended', 'crowded'], choice }, () => 5000, change);
   expect(locks.tables.flatMap(({ onScreen }) => onScreen?.notes)).toContain(
     `After spinning for ${nap}, a thread sleeps briefly so that others can run.`,

@@ -79,7 +79,7 @@ describe.for(RUNS)('%s', ([, recordOf]) => {
 
 test.for([
   ['ringbuf', 'transfers*'],
-  ['replication', 'pause after a crash'],
+  ['replication', 'after a crash'],
 ])('only --verbose has the simulated columns of %s', async ([name, head]) => {
   const { record } = await readRun(`reports/gallery/epyc-kvm-2c/${name}.json`);
   expect([false, true].map((verbose) => screenFor(record, verbose).text.includes(head))).toEqual([false, true]);

@@ -8,7 +8,8 @@ const files = sourceFiles('src/library');
 test('the library creates errors only through the functions that add a code', () => {
   const uncoded = /(?<!withCode\(\s*'\w+',\s*)new (?:Type|Range)?Error\(/;
   const creators = files.filter(({ text }) => uncoded.test(text)).map(({ path }) => path);
-  expect(creators).toEqual(['src/library/memory/errors.ts']);
+  // The second file creates the copies of a user's errors.
+  expect(creators).toEqual(['src/library/memory/errors.ts', 'src/library/values/errors.ts']);
 });
 
 test('the reference explains exactly the codes that are in use', () => {

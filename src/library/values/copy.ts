@@ -95,7 +95,7 @@ export class Copy implements Packed {
     else if (rules.isList) root[0] = copy.#copyItems(value as unknown[]);
     else root[0] = copy.#copy(value, root as never, 0, 0);
     copy.#finish();
-    if (!(0 in root)) throw new TypeError('The thrown value cannot be cloned.');
+    if (!(0 in root)) throw typeError('The thrown value cannot be cloned.');
     copy.value = root[0];
     return copy;
   }

@@ -29,7 +29,7 @@ test('on this machine', async () => {
   const record = await measureBriefly(planned);
   expect(record.pauseNs).toEqual({ js: expect.any(Number), wasm: expect.any(Number) });
   const backoffNs = record.cells[0].params.pauses * Number(record.pauseNs?.wasm);
-  expect(record.overview?.tables[0].caption).toContain(shortDuration(backoffNs));
+  expect(record.overview?.tables[0].notes.join(' ')).toContain(shortDuration(backoffNs));
   const { page } = await renderReport(record, { fileName: 'run.json', sha256: '' });
   expect(/>Pause<.*?s in JavaScript, .*?s in WebAssembly/.test(page)).toBe(true);
 });
