@@ -7,7 +7,7 @@ import {
   stepFinding,
   wholeSteps,
 } from '../../src/lab/conclude/curve-steps.ts';
-import { type BarrierSpec, clearGain, type Findings, type QuestionSpec, shortTimes } from '../../src/lab.ts';
+import { type BarrierSpec, type Findings, type QuestionSpec, shortTimes } from '../../src/lab.ts';
 import { MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
 import { CURVE } from './tables.ts';
 
@@ -27,9 +27,7 @@ export const CURVE_FINDING: QuestionSpec = stepFinding(
 
     const scalesBetter = rival.speedup.estimate > MAX_TIE_RATIO * central.speedup.estimate;
     const growth = scalesBetter ? `but ${growthText(rival, 'only ')}` : `and ${growthText(rival)}`;
-    const winsAt = (at: number): boolean =>
-      (clearGain(found, rival.curve.points[at], central.curve.points[at])?.estimate ?? 1) > MAX_TIE_RATIO;
-    const threads = onsetOf(rival.curve, winsAt);
+    const threads = onsetOf(found, central.curve, (at) => rival.curve.points[at]);
     const isExplained = scalesBetter && threads !== undefined && central.to.cell.subject === 'central';
     return {
       sentence: `${opening}, ${growth} with ${rival.curve.name}`,

@@ -18,7 +18,7 @@ import {
   versus,
 } from '../../src/lab.ts';
 import { pauseNsOf } from '../../src/results/values/pause-time.ts';
-import { joinRemarks, remarkOnJavaScript } from './javascript.ts';
+import { joinRemarks, remarkOnJavaScript, withBackend } from './javascript.ts';
 import { USUAL_PAUSES } from './singles.ts';
 import { TEXTBOOK_RING } from './versus-lock.ts';
 
@@ -75,7 +75,8 @@ export function backoffFinding(table: TableSpec): FindingSpec {
       subject: 'spsc-cached',
       fits: ({ row }) => row.cell.params.pauses === AT_ONCE.pauses,
     },
-    sentence: (ratio) => `With backoff, spsc-cached is ${ratio} as fast as when its threads retry at once`,
+    sentence: (ratio, of) =>
+      withBackend(of, `Backoff makes spsc-cached ${ratio} as fast as when its threads retry at once`),
     elsewhere: (found) => joinRemarks(gainInJavaScript(found), rankingAtOnce(found)),
     absent: () => 'With backoff, spsc-cached is not clearly faster than when its threads retry at once',
   };

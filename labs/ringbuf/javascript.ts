@@ -1,4 +1,6 @@
 /** The lab's first table is in WebAssembly, and some of its effects shrink or vanish in JavaScript. */
+import type { Named } from '../../src/lab/conclude/overview.ts';
+import { asPhrase } from '../../src/lab/conclude/workload-name.ts';
 import { clearGain, type Filter, type Findings, pick, statedValue } from '../../src/lab.ts';
 import { directionBeyond, MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
 
@@ -14,9 +16,14 @@ export function remarkOnJavaScript(found: Findings, of: Filter, than: Filter): s
   if (share === null || directionBeyond(share, 1 + found.floor) !== 'loss') return undefined;
 
   const gain = clearGain(found, js, jsBaseline);
-  if (gain === undefined) return 'That holds only in WebAssembly, and JavaScript shows no clear speedup';
+  if (gain === undefined) return 'JavaScript shows no clear speedup';
   const holds = gain.estimate > MAX_TIE_RATIO && share.estimate >= MIN_SHARE;
-  return holds ? undefined : `That holds in WebAssembly, but the speedup in JavaScript is only ${statedValue(gain)}`;
+  return holds ? undefined : `The speedup in JavaScript is only ${statedValue(gain)}`;
+}
+
+/** Limits a sentence to WebAssembly if the case ran there. A simulation has no JavaScript to tell it from. */
+export function withBackend({ backend, simulated }: Named, sentence: string): string {
+  return backend === 'wasm' && !simulated ? `In WebAssembly, ${asPhrase(sentence)}` : sentence;
 }
 
 export function joinRemarks(...remarks: readonly (string | undefined)[]): string | undefined {

@@ -1,7 +1,7 @@
 /** Which ways to divide the work keep up as the threads grow. */
 import { type Curve, curvesOf, onsetOf } from '../../src/lab/conclude/curve-steps.ts';
 import { asPhrase } from '../../src/lab/conclude/workload-name.ts';
-import { clearGain, type Findings, listed, type Statement, type Verdict } from '../../src/lab.ts';
+import { type Findings, listed, type Statement, type Verdict } from '../../src/lab.ts';
 import { MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
 import { speedupText, wholeSpeedup } from './limits.ts';
 import { CURVE, INDEX } from './tables.ts';
@@ -14,8 +14,6 @@ export function speedupAlongCurve(verdict: Verdict, found: Findings): Statement 
   if (index === undefined) return statement;
 
   const last = index.points.length - 1;
-  const trails = (curve: Curve, at: number): boolean =>
-    (clearGain(found, index.points[at], curve.points[at])?.estimate ?? 1) > MAX_TIE_RATIO;
   const isClose = ({ points }: Curve): boolean => {
     const ratio = Number(points[last].perOpNs) / Number(index.points[last].perOpNs);
     return Math.max(ratio, 1 / ratio) <= MAX_TIE_RATIO;
@@ -23,7 +21,7 @@ export function speedupAlongCurve(verdict: Verdict, found: Findings): Statement 
   const others = curves.filter((curve) => curve !== index);
   const close = others.filter(isClose).map(({ name }) => name);
   const behind = others.flatMap((curve) => {
-    const threads = onsetOf(curve, (at) => trails(curve, at));
+    const threads = onsetOf(found, curve, (at) => index.points[at]);
     if (threads === undefined) return [];
     return `With ${threads} or more threads, ${curve.name} falls behind, and it ends at ${speedupText(found, curve.points[last])}`;
   });

@@ -40,7 +40,7 @@ describe('one lab', () => {
 
   test('a finding keeps its direction where it is reversed or absent', async () => {
     const shown = await onMachines(cached(400), cached(10), cached(100));
-    const at = shown.labs[0].findings.findIndex(({ sentence }) => sentence.startsWith('Padding and caching'));
+    const at = shown.labs[0].findings.findIndex(({ sentence }) => sentence.includes('and caching the indices'));
     expect(factorsOf(shown, at)).toEqual([0.25, 10, 1]);
     expect(shown.labs[0].findings[at].factors.map((factor) => factor?.verdict)).toEqual(['loss', 'gain', 'absent']);
     expect(shown.lead).toContain('reversed on m0');
@@ -59,7 +59,7 @@ describe('one lab', () => {
   test('two runs give their geometric mean, and decide what each of them decides', async () => {
     const shown = await onMachines([5, 20].map(cached), cached(20));
     expect(textsOf(shown.table, 'spsc-cached').slice(0, 2).join()).toMatch(/^~?100 M\/s,50 M\/s$/);
-    const caching = shown.labs[0].findings.find(({ sentence }) => sentence.startsWith('Padding and caching'));
+    const caching = shown.labs[0].findings.find(({ sentence }) => sentence.includes('and caching the indices'));
     expect(caching?.factors[0]).toMatchObject({ estimate: expect.closeTo(10), verdict: 'gain' });
   });
 

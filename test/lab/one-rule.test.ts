@@ -102,10 +102,10 @@ test('the time of an algorithm is not given as that of the object', () => {
   expect(sentence).toMatch(/It was not measured.* per-thread was the fastest/);
 });
 
-test('the object is called the fastest row only if no row is faster, however slightly', async () => {
+test('the object is called the fastest row only if it clearly leads all others', async () => {
   const sentenceWith = async (rivalNs: number) =>
     (await withParam('insideNs=50', 'rwlocks', 'choosing-lock', 'rw-ticket', rivalNs)).overview?.choice?.sentence;
-  expect(await sentenceWith(400)).toMatch(/it was the fastest/);
+  expect(await sentenceWith(400)).toMatch(/it tied with rw-/);
   expect(await sentenceWith(196)).toContain('the fastest alternative, rw-ticket, is not clearly faster');
   expect(await sentenceWith(100)).toContain('2.0x as long as rw-ticket');
 });

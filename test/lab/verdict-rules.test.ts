@@ -94,7 +94,8 @@ function choiceAmong(times: Times, control?: string) {
 }
 
 test.for([
-  [101, /it was the fastest/, false],
+  [110, /it was the fastest/, false],
+  [101, /it tied with mcs/, false],
   [99, /mcs, is not clearly faster/, false],
   [96, /mcs, is not clearly faster/, false],
   [94, /as long as mcs/, true],

@@ -39,7 +39,9 @@ test('where mutex() is last of eight, screen and page say what it costs, and sti
 test('a row that stands in for the object is named with its workload, if other tables have it too', async () => {
   const choice = { effort: 'quick', backends: ['wasm'], isSimulated: true } as const;
   const { overview } = inventedScreen('locks', { shape: { coresPerL3: 8 }, choice }, () => 1000).record;
-  expect(overview?.choice?.sentence).toContain('With 8 threads (200 ns in the lock, 1 µs outside), its stand-in futex');
+  expect(overview?.choice?.sentence).toContain(
+    'so futex stands in for it. With 8 threads (200 ns in the lock, 1 µs outside), ',
+  );
 });
 
 test('a raw ring that beats ring() is offered with what it lacks', () => {

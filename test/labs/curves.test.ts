@@ -106,6 +106,24 @@ test('the barrier lab says from how many threads on the rounds beat the counter'
   expect(findingText(finding)).toMatch(/8\.0x with central.* 4\.0x with dissemination\. With 8 or more threads/);
 });
 
+describe('in a simulation, an onset follows the values and not the model’s error', () => {
+  const machine = { ...LAPTOP, choice: { effort: 'quick', backends: ['wasm'], isSimulated: true } } as const;
+
+  test('of a loss', () => {
+    const [finding] = findingsOn('locks', { ...machine, sections: ['threads'] }, (name, { threads }) =>
+      name === 'ticket' ? 50 * Math.sqrt(threads) : 50,
+    );
+    expect(findingText(finding)).toContain('The loss begins at 4 threads');
+  });
+
+  test('of a lead', () => {
+    const [finding] = findingsOn('barriers', { ...machine, sections: ['scaling'] }, (name, { threads }) =>
+      name === 'dissemination' ? 75 : 50 * threads,
+    );
+    expect(findingText(finding)).toContain('With 2 or more threads, dissemination');
+  });
+});
+
 test('below a curve, each finding of the barrier lab compares two cases of one workload', () => {
   const findings = findingsOn(
     'barriers',

@@ -35,7 +35,9 @@ test('fairness leaves out cases in which all threads read', async () => {
 });
 
 test('the recommendation names the workload in which its cost was measured', () => {
-  expect(concluded(locks).overview.choice?.sentence).toContain('For calls from JavaScript by 2 threads');
+  expect(concluded(locks).overview.choice?.sentence).toContain(
+    'For calls from JavaScript by 2 threads (200 ns in the lock, 1 µs outside)',
+  );
   expect(concluded(waiting).overview.choice?.sentence).toContain('wait of 100 µs');
 });
 

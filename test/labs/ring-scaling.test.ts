@@ -94,7 +94,7 @@ test('the JavaScript table has the round trip, and keeps the condition of the fa
 });
 
 test.for([
-  [10, /only in WebAssembly/],
+  [10, /^In WebAssembly, .* JavaScript shows no clear speedup/],
   [12, /JavaScript is only 1\.2x/],
   [25, /retry at once\.$/],
 ] as const)('backoff that gains 3x in WebAssembly, against 10 and %i ns in JavaScript', ([atOnceNs, ending]) => {
@@ -103,7 +103,7 @@ test.for([
     if (params.pauses > 1) return 10;
     return backend === 'js' ? atOnceNs : 30;
   });
-  expect(findings.map(findingText).find((text) => text.startsWith('With backoff'))).toMatch(ending);
+  expect(findings.map(findingText).find((text) => text.includes('backoff makes spsc-cached'))).toMatch(ending);
 });
 
 test('the first table states its backoff once', () => {

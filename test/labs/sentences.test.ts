@@ -57,8 +57,8 @@ describe('rings', () => {
     const run = runOf('ringbuf', MACHINES['two CPUs'], ['one-at-a-time', 'stay-away']);
     const timeOf = (time: Time, { subject, params }: Cell) => subject === 'spsc-cached' && params.pauses > 1 && time;
     inEachOutcome((time) => said(run, (cell) => timeOf(time, cell)), 'few items share', {
-      faster: /With backoff, spsc-cached is 4\.0x as fast as when its threads retry at once\. A thread/,
-      'slightly faster': /With backoff, spsc-cached is 1\.1x as fast/,
+      faster: /In WebAssembly, backoff makes spsc-cached 4\.0x as fast as when its threads retry at once\. A thread/,
+      'slightly faster': /backoff makes spsc-cached 1\.1x as fast/,
       equal: /With backoff, spsc-cached is not clearly faster/,
       slower: /Unexpectedly, .* spsc-cached is 4\.0x as fast with 1 pause as with 32 pauses/,
       'undecided, faster': /spsc-cached measured 1\.6x as fast with 32 pauses/,

@@ -87,11 +87,7 @@ function lossText({ speedup }: Step): string {
 function onsetText(found: Findings, falling: readonly Step[]): string | undefined {
   // A curve of two points has no onset besides its end.
   if (falling.length === 1 && falling[0].curve.points.length === 2) return undefined;
-  const onsets = Map.groupBy(falling, ({ curve }) =>
-    Number(
-      onsetOf(curve, (at) => at > 0 && stepOf(found, curve, 0, at).some((step) => trendOver(found, step) === 'falls')),
-    ),
-  );
+  const onsets = Map.groupBy(falling, ({ curve, from, to }) => onsetOf(found, curve, () => from) ?? to.cell.threads);
   const clauses = [...onsets]
     .sort(([a], [b]) => a - b)
     .map(([threads, steps], at) => `at ${threads}${at === 0 ? ' threads' : ''} for ${namesOf(steps)}`);

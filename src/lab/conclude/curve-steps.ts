@@ -2,7 +2,7 @@
 
 import { isControl, isRankable } from '../../results/caveats/ranking-rule.ts';
 import type { Figure } from '../../results/format/schema.ts';
-import { directionOf, MAX_TIE_RATIO } from '../../results/values/contest.ts';
+import { directionOf, isClearGain, MAX_TIE_RATIO } from '../../results/values/contest.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
 import type { Findings } from './findings.ts';
 import type { QuestionSpec, Statement, TableSpec } from './overview.ts';
@@ -63,9 +63,19 @@ export function trendOver({ record }: Findings, { speedup }: Step): Trend {
   return direction === 'loss' ? 'falls' : 'grows';
 }
 
-/** Returns the thread count of the first point from which on `applies` holds at every point, if it holds at the last. */
-export function onsetOf({ points }: Curve, applies: (at: number) => boolean): number | undefined {
-  return points.at(points.findLastIndex((_, at) => !applies(at)) + 1)?.cell.threads;
+/**
+ * Returns the thread count from which on `slower` is behind by more than a tie, if it is clearly so at the last point.
+ * The onset follows the values that the table prints. Where their difference becomes clear depends on the run's error.
+ *
+ * @param fasterAt - returns the value with which the point of this index is compared.
+ */
+export function onsetOf(found: Findings, slower: Curve, fasterAt: (at: number) => SummaryRow): number | undefined {
+  const { points } = slower;
+  const gains = points.map((point, at) =>
+    fasterAt(at) === point ? undefined : found.figure(fasterAt(at), point).at(0),
+  );
+  if (!isClearGain(found.record, gains.at(-1))) return undefined;
+  return points.at(gains.findLastIndex((gain) => (gain?.estimate ?? 1) <= MAX_TIE_RATIO) + 1)?.cell.threads;
 }
 
 export function rangeText({ from, to }: Step): string {
