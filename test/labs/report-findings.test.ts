@@ -46,5 +46,5 @@ test('a finding that is appended to a lab is in the report, and the screen keeps
 
 test('the report of a published ring run says what publishing in batches gains', async () => {
   const record = await reconcluded((await readRun('reports/gallery/epyc-kvm-2c/ringbuf.json')).record);
-  expect(await visiblePage(record)).toMatch(/Publishing in batches makes the cached ring \d\.\dx as fast\./);
+  expect(await visiblePage(record)).toMatch(/publishing in batches makes the cached ring \d\.\dx as fast\./);
 });
