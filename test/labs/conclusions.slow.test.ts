@@ -56,7 +56,7 @@ test('the code on the screen is the object’s, even if a spin lock is far faste
   const { text, record } = inventedScreen('locks', { ...LAPTOP, sections, choice: { effort: 'quick' } }, (name) =>
     name === 'mcs' ? 100 : 550,
   );
-  expect(text).toContain('by 16 threads, mcs is 5.5x as fast as mutex()');
+  expect(text).toContain('by 16 threads (200 ns in the lock, 1 µs outside), mcs is 5.5x as fast as mutex()');
   expect(text.slice(text.indexOf('import '))).toBe("import { mutex } from 'crosscore'; const lock = mutex();");
   expect(record.overview.choice?.alternative?.sentence).toMatch(/use mcs only if each thread is pinned to its own CPU/);
 });
