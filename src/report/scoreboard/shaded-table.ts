@@ -72,10 +72,11 @@ function shadedValue(score: Score): ShownValue {
   };
 }
 
-function tooltipOf({ row, standing, ratio, text, isOtherQuantity }: Score): string {
+function tooltipOf({ row, standing, ratio, isMinRatio, text, isOtherQuantity }: Score): string {
   if (standing === 'invalid') return row.failure ?? text;
   if (standing === 'unordered') return text;
-  if (isOtherQuantity) return `${text}, ${shortTimes(ratio)} the best value of this row`;
+  if (isOtherQuantity)
+    return `${text}, ${isMinRatio ? 'at least ' : ''}${shortTimes(ratio)} the best value of this row`;
   return `The ${timeText([row.cell])} is ${shortDuration(Number(row.perOpNs))}, or ${shortTimes(ratio)} that of the fastest.`;
 }
 
