@@ -53,7 +53,7 @@ describe('the lock lab', () => {
   test('names the locks that starve a thread, with the cause', () => {
     expect(starvation(record)).toMatchObject({ figure: { estimate: 450 }, cause: expect.any(String) });
     expect(starvation(record)?.sentence).toMatch(
-      /^adaptive and futex .* 1,600 times with futex, but only once with ticket/,
+      /^adaptive and futex .* typically overtaken 1,600 times with futex, but only once with ticket/,
     );
   });
 
@@ -62,14 +62,27 @@ describe('the lock lab', () => {
     const marked = run.tables[0].rows.filter(({ figures }) => figures.some((figure) => figure?.problem));
     expect(marked.map(({ name }) => name)).toEqual(['ttas-backoff', 'futex']);
     expect(run.record.headline).toMatch(
-      /^ttas-backoff and futex starved .* 3,000 times with ttas-backoff.* mutex\(\), it was overtaken once/,
+      /^ttas-backoff and futex starved .* 3,000 times with ttas-backoff.* mutex\(\), it was typically overtaken once/,
     );
   });
 
-  test('highlights the waits on its slide, and not the times beside them', async () => {
-    const { table, compared } = (await renderReport(record, { fileName: 'run.json', sha256: '' })).table!;
-    const highlighted = table.rows.flatMap((row) => comparedColumns(table, row, compared).map((at) => table.heads[at]));
-    expect(highlighted).toEqual(['longest wait', 'longest wait']);
+  test('highlights the counts that the sentence states, on the slide and on the page', async () => {
+    const { page, table: slide } = await renderReport(record, { fileName: 'run.json', sha256: '' });
+    const { table, compared } = slide!;
+    const highlighted = table.rows.flatMap((row) =>
+      comparedColumns(table, row, compared).map((at) => `${row.name}: ${table.heads[at]}`),
+    );
+    expect(highlighted).toEqual(['ticket', 'futex', 'mutex()'].map((name) => `${name}: times overtaken`));
+    expect([...page.matchAll(/<mark>(.*?)<\/mark>/g)].map(([, text]) => text)).toEqual(['1', '1,600', '1']);
+  });
+
+  test('collapses the alternative, so that the page recommends one lock', async () => {
+    const page = await renderPage(record, { fileName: 'run.json', sha256: '' });
+    const [part] = page.split('id="choice"')[1].split('</section>');
+    const open = part.replaceAll(/<details.*?<\/details>/gs, '');
+    expect(part).toMatch(/<summary>An alternative[^<]*<\/summary><p>[^<]* only if [^<]*<\/p><pre>/);
+    expect(open).not.toContain('only if');
+    expect(open.match(/<pre>/g)).toHaveLength(1);
   });
 
   test('contrasts the overtakes, because a pause by the OS can make a fair lock wait as long', () => {

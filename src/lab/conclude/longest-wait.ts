@@ -132,16 +132,15 @@ export function starvationFinding(table: TableSpec, fair: string): QuestionSpec 
       if (most === undefined || fewest === undefined) return undefined;
       const joint = 2 * fewest.estimate <= most.estimate ? 'but only' : 'and';
       const counts = `${timesText(most)} with ${of.name}, ${joint} ${timesText(fewest)} with ${than.name}`;
-      const isObjectNamed = [of.subject, fair].includes(RECOMMENDED);
+      const further = [of.subject, fair].includes(RECOMMENDED) ? undefined : ofObject;
       return {
-        sentence: `${listed(subjects.map(subjectName))} starved a thread: during its longest wait, a thread was overtaken ${counts}`,
-        remarks: [
-          ofObject && !isObjectNamed ? `With ${RECOMMENDED}, it was overtaken ${timesText(ofObject)}` : undefined,
-        ],
+        sentence: `${listed(subjects.map(subjectName))} starved a thread: during its longest wait, a thread was typically overtaken ${counts}`,
+        remarks: [further && `With ${RECOMMENDED}, it was typically overtaken ${timesText(further)}`],
         cause: rows.every((row) => sleeps(found.subject(row) as LockSpec)) ? SLEEPER_CAUSE : GENERAL_CAUSE,
         isCauseCounted: true,
         // The sentence states two values of the table, and no ratio that an interval could belong to.
         figure: { ...figure, low: null, high: null },
+        furtherFigures: further ? [most, fewest, further] : [most, fewest],
       };
     },
   };

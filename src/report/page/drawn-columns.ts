@@ -2,6 +2,7 @@
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import type { OverviewTable, TableRow, TableValue } from '../../results/format/schema.ts';
 import { captionWithNotes } from '../../results/values/overview-table.ts';
+import type { Compared } from '../charts/table-bars.ts';
 import { dotScale, renderDotAxis, renderDots, renderTrials } from './dots.ts';
 import { folded, scrolling } from './section.ts';
 import { csvAttribute } from './table-csv.ts';
@@ -17,7 +18,7 @@ export function hasDrawnColumns({ columns }: OverviewTable): boolean {
 }
 
 /** @param recommended - the name of the row that the lab recommends. */
-export function renderDrawnColumns(table: OverviewTable, recommended: string | undefined): Html {
+export function renderDrawnColumns(table: OverviewTable, recommended: string | undefined, compared: Compared): Html {
   const { title, heads, columns, rows } = table;
   const drawings = columns.map((_, column) => drawingOf(table, column));
   const head = heads.map(
@@ -28,7 +29,8 @@ export function renderDrawnColumns(table: OverviewTable, recommended: string | u
     const cells = row.values.map((text, column) => {
       const isAlarming = row.figures[column]?.problem !== undefined;
       const tone = isAlarming ? 'alarming' : row.name === recommended ? 'compared' : undefined;
-      return html`<td class="number">${isAlarming ? html`<strong>${text}</strong>` : text}</td>${drawings[column]?.cell(row, tone)}`;
+      const value = isAlarming ? html`<strong>${text}</strong>` : text;
+      return html`<td class="number">${isCompared(row.figures[column], compared) ? html`<mark>${value}</mark>` : value}</td>${drawings[column]?.cell(row, tone)}`;
     });
     return html`<tr><th scope="row"><b>${row.name}</b> <span>${row.detail}</span></th>${cells}</tr>`;
   });
@@ -36,7 +38,7 @@ export function renderDrawnColumns(table: OverviewTable, recommended: string | u
   const foot =
     hasDots && html`<tfoot><tr><td></td>${drawings.map((drawing) => html`<td></td>${drawing?.foot}`)}</tr></tfoot>`;
   const content = html`<table><thead><tr><td></td>${head}</tr></thead><tbody>${body}</tbody>${foot}</table>`;
-  return html`<figure class="screen drawn"${csvAttribute(table)}><p class="caption"><b>${title}</b></p>${scrolling(title, content)}<figcaption>${captionWithNotes(table)} ${keyOf(table, recommended)}</figcaption></figure>`;
+  return html`<figure class="screen drawn"${csvAttribute(table)}><p class="caption"><b>${title}</b></p>${scrolling(title, content)}<figcaption>${captionWithNotes(table)} ${keyOf(table, recommended, compared)}</figcaption></figure>`;
 }
 
 /** A fold with the value of each dot, if the table has any. */
@@ -51,10 +53,16 @@ export function renderColumnTrials({ heads, columns, rows }: OverviewTable): Con
   return tables.length > 0 && folded('The trials as numbers', tables);
 }
 
-function keyOf({ heads, columns, rows }: OverviewTable, recommended: string | undefined): Content {
+function isCompared(value: TableValue | null, { cells, quantity }: Compared): boolean {
+  return value !== null && value.quantity === quantity && cells.includes(value.cells[0]);
+}
+
+function keyOf({ heads, columns, rows }: OverviewTable, recommended: string | undefined, compared: Compared): Content {
   const dotted = heads.filter((_, column) => columns[column].view === 'dots');
   const problems = new Set(rows.flatMap(({ figures }) => figures.flatMap((value) => value?.problem ?? [])));
+  const hasFrames = rows.some(({ figures }) => figures.some((value) => isCompared(value, compared)));
   const sentences = [
+    hasFrames && 'A frame marks each value that the text compares.',
     ...dotted.map((head) => `Each dot is the ${head} in one trial, and the number is their median.`),
     ...[...problems].map((problem) => `Orange marks ${problem}.`),
     rows.some(({ name }) => name === recommended) && `Blue marks ${recommended}, whose cost the recommendation states.`,
