@@ -119,7 +119,7 @@ function effect(found: Findings, from: SummaryRow, to: SummaryRow, ending: strin
   const { kind, undecided } = versus(found, to, from);
   if (kind === 'gain') return `raise${ending} it to ${speedupText(found, to)}`;
   if (kind === 'loss') return `lower${ending} it to ${speedupText(found, to)}`;
-  if (to.cell.simulated) return `change${ending} it by less than the model’s error`;
+  if (to.cell.simulated) return `put${ending} it at ${speedupText(found, to)}`;
   if (undecided) return `${undecided.isInverted ? 'lost' : 'added'} ${undecided.factor}${undecided.caveat}`;
   return `make${ending} no clear difference`;
 }

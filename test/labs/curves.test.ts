@@ -11,7 +11,12 @@ const LAPTOP = { shape: { coresPerL3: 8, threadsPerCore: 2 } };
 const SERVER = { shape: { packages: 2, coresPerL3: 22, threadsPerCore: 2 } };
 
 function findingsOn(lab: string, machine: InventedMachine, timing: Timing) {
-  return screenFindings(inventedScreen(lab, machine, timing).record.overview);
+  const { record } = inventedScreen(lab, machine, timing, (run) =>
+    machine.choice?.isSimulated
+      ? { ...run, cells: run.cells.map((cell) => ({ ...cell, simulated: true as const })) }
+      : run,
+  );
+  return screenFindings(record.overview);
 }
 
 describe.for([
@@ -122,6 +127,31 @@ describe('in a simulation, an onset follows the values and not the model’s err
     );
     expect(findingText(finding)).toContain('With 2 or more threads, dissemination');
   });
+});
+
+test.for(['locks', 'counters', 'barriers'])('each workload of %s has the threads of its title or its head', (lab) => {
+  for (const machine of [{ shape: {} }, SERVER]) {
+    const { tables, record } = inventedScreen(lab, machine, () => 500_000);
+    const { title, heads, rows } = tables.find(({ shaded }) => shaded)!;
+    for (const [at, head] of heads.entries()) {
+      const [, stated] = /(\d+|one) thread/.exec(`${head} ${title}`) ?? [];
+      const cells = record.cells.filter(({ id }) => rows.some((row) => row.cells[at] === id));
+      expect([...new Set(cells.map(({ threads }) => threads))], head).toEqual([stated === 'one' ? 1 : Number(stated)]);
+    }
+  }
+});
+
+test('with many threads, it is no surprise that ticket beats tas', () => {
+  const { record } = inventedScreen('locks', { ...LAPTOP, sections: ['threads'] }, (name, { threads }) =>
+    name === 'tas' ? 25 * threads : 50,
+  );
+  expect(record.overview.findings.map(findingText).join()).not.toContain('Unexpectedly');
+});
+
+test('a simulation states the speedup with SMT siblings as its headline does', () => {
+  const choice = { effort: 'quick', backends: ['wasm'], isSimulated: true } as const;
+  const findings = findingsOn('speedup', { ...LAPTOP, choice }, (_, { threads }) => 7200 / Math.min(threads, 9));
+  expect(findings.map(findingText).join()).toContain('8 SMT siblings put it at 9.0x');
 });
 
 test('below a curve, each finding of the barrier lab compares two cases of one workload', () => {

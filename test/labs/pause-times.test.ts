@@ -24,7 +24,7 @@ test.for<[string, Partial<LabResult>, 'js' | 'wasm', string, string]>([
   expect(rings.tables[0].notes.join(' ')).toContain(`backs off for ${backoff}.`);
   const locks = inventedScreen('locks', { shape: {}, sections: ['contended', 'crowded'], choice }, () => 5000, change);
   expect(locks.tables.flatMap(({ onScreen }) => onScreen?.notes)).toContain(
-    `After spinning for ${nap}, a thread sleeps briefly so that others can run.`,
+    `A spinning algorithm sleeps briefly after ${nap} so that others can run.`,
   );
 });
 

@@ -24,7 +24,7 @@ export function sharesOneCpu({ record }: Findings, entries: readonly Entry[]): b
 export function napNote(found: Findings, entries: readonly Entry[]): string | undefined {
   if (!entries.some((entry) => naps(found, entry))) return undefined;
   const raw = entries.filter(({ row }) => !isObject(found.subject(row)));
-  return `After spinning for ${spinText(found.record, raw)}, a thread sleeps briefly so that others can run.`;
+  return `A spinning algorithm sleeps briefly after ${spinText(found.record, raw)} so that others can run.`;
 }
 
 /** The built-in algorithms bound their spinning (src/atomics/backoff.ts), which matters on a shared CPU and in long waits. */

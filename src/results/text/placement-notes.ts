@@ -63,6 +63,6 @@ function countNotes(record: LabResult, cells: readonly Cell[]): string[] {
     if (cell.placement.split) return `With ${count}, half of them ran on each of ${splitDomains(record)}.`;
     const landmark = landmarkOf(cell, record);
     if (landmark === undefined) return [];
-    return cell.placement.pinned ? `${count} fill ${landmark}.` : `${count} are ${landmark}.`;
+    return cell.placement.pinned ? `${count} fill ${landmark}.` : `With ${count}, there is ${landmark}.`;
   });
 }

@@ -16,8 +16,8 @@ const LANDMARKS = {
   package: { name: 'one socket', beyond: 'adds another socket' },
   numa: { name: 'one NUMA node', beyond: 'adds another NUMA node' },
   l3: { name: 'one L3 cache', beyond: 'adds another L3 cache' },
-  unpinnedCores: { name: 'as many as cores', beyond: 'is more threads than cores' },
-  unpinnedFastCores: { name: 'as many as fast cores', beyond: 'is more threads than fast cores' },
+  unpinnedCores: { name: 'one per core', beyond: 'is more threads than cores' },
+  unpinnedFastCores: { name: 'one per fast core', beyond: 'is more threads than fast cores' },
 } as const satisfies Record<string, Landmark>;
 
 /** What the case's threads fill exactly, one on each core: `the fast cores`. Of unpinned threads, only the number is known. */
@@ -48,7 +48,7 @@ function findLandmark({ threads, placement }: Cell, record: LabResult): Landmark
 /** Like `landmarkOf`, but it also names the end of a whole curve. */
 export function curveBoundaryOf(cell: Cell, record: LabResult): string | undefined {
   if (cell.threads !== usablePlaces(record).length) return landmarkOf(cell, record);
-  return cell.placement.pinned ? 'all CPUs' : 'as many as CPUs';
+  return cell.placement.pinned ? 'all CPUs' : 'one per CPU';
 }
 
 /** Whether the threads ran on one kind of core. A scheduler is expected to fill the fast cores first. */
