@@ -78,7 +78,7 @@ test('every lab that the docs show ran on the same machine', () => {
 test.each(['README.md', 'docs/results.md'])('%s shows the median run of the ring lab', (path) => {
   const speedup = median(ringRuns.map(headlineSpeedup)).toPrecision(2);
   const text = readFileSync(join(PROJECT, path), 'utf8');
-  expect(text).toContain(`together make a ring ${speedup}x as fast`);
+  expect(text.replaceAll('\n', ' ')).toContain(`together make a ring ${speedup}x as fast`);
   expect(text).toMatch(new RegExp(`of ${ringRuns.length} runs`, 'i'));
 });
 
