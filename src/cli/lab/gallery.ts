@@ -87,10 +87,17 @@ export function readRealRuns(lab: string): StoredRun[] {
     .map((path) => readResult(readResultFile(join(PROJECT, path))));
 }
 
-/** Returns this run if it has all these sections, or else a run of its lab on another real machine that has them. */
+/**
+ * Returns this run if it has all these sections, or else a run of its lab on another real machine that has them. A section that
+ * no real machine has measured, such as a curve over many CPUs, does not count.
+ */
 export async function withSections(record: LabResult, ids: readonly string[]): Promise<LabResult> {
-  const hasAll = ({ sections }: AnyRun): boolean => ids.every((id) => sections.some((section) => section.id === id));
-  const other = hasAll(record) ? undefined : readRealRuns(record.lab.name).find(hasAll);
+  const has = ({ sections }: AnyRun, id: string): boolean => sections.some((section) => section.id === id);
+  if (ids.every((id) => has(record, id))) return record;
+  const runs = readRealRuns(record.lab.name);
+  const measured = ids.filter((id) => runs.some((run) => has(run, id)));
+  const hasAll = (run: AnyRun): boolean => measured.every((id) => has(run, id));
+  const other = hasAll(record) ? undefined : runs.find(hasAll);
   return other ? reconcluded(other) : record;
 }
 
