@@ -118,7 +118,7 @@ describe('in a simulation, an onset follows the values and not the model’s err
     const [finding] = findingsOn('locks', { ...machine, sections: ['threads'] }, (name, { threads }) =>
       name === 'ticket' ? 50 * Math.sqrt(threads) : 50,
     );
-    expect(findingText(finding)).toContain('The loss begins at 4 threads');
+    expect(findingText(finding)).toContain('The loss first shows at 4 threads');
   });
 
   test('of a lead', () => {

@@ -91,9 +91,9 @@ function onsetText(found: Findings, falling: readonly Step[]): string | undefine
   const clauses = [...onsets]
     .sort(([a], [b]) => a - b)
     .map(([threads, steps], at) => `at ${threads}${at === 0 ? ' threads' : ''} for ${namesOf(steps)}`);
-  if (falling.length === 1) return `The loss begins at ${[...onsets.keys()][0]} threads`;
+  if (falling.length === 1) return `The loss first shows at ${[...onsets.keys()][0]} threads`;
   const last = clauses.length > 1 ? `, and ${clauses.pop()}` : '';
-  return `The loss begins ${clauses.join(', ')}${last}`;
+  return `The loss first shows ${clauses.join(', ')}${last}`;
 }
 
 function keepersText(
