@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { labComparison } from '../../../src/compare/schema.ts';
 import { PROJECT } from '../../../src/io/paths.mjs';
+import { SCHEMA_VERSION } from '../../../src/results/format/schema.ts';
 import { type SeriesPlan, seriesRun } from '../../compare/series.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { callAll } from '../calls.ts';
@@ -45,7 +46,7 @@ test('a strict gate exits with 0 only if everything was read and compared, and s
       /Gate failed: a case is slower.* speed 0\.\d+x .* round trips 13 % slower/,
     ],
     [[old, slow, '--reference', 'spsc-cached'], 1, /Slower than the baseline/],
-    [[old, write('wrong', { '5.json': { ...last, cells } })], 4, /A thread hung/],
+    [[old, write('wrong', { '5.json': { ...last, schemaVersion: SCHEMA_VERSION, cells } })], 4, /A thread hung/],
     [[old, write('cut', { '5.json': '{"sch' })], 5, /Files were left out: .*5\.json/],
     [[write('native', { 'n.json': { schema: 'native-result' } }), same], 5, /bench:native/],
     [[old, write('twice', { '!.json': seriesRun({ name: 'twice', runs: 1, factor: () => 9 }, 0) })], 5, /the same id/],
