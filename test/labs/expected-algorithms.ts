@@ -53,13 +53,13 @@ const barriers: Expectations = {
   },
   'the central barrier’s time grows faster than the rounds': {
     ...FROM_2_TO_192,
-    rows: { section: 'episodes', subjects: named('central'), threads: 192 },
+    rows: { section: 'scaling', subjects: named('central'), threads: 192 },
     is: { above: 8 * 1.05 },
   },
   'a logarithmic barrier’s time grows more slowly than the threads': {
     ...FROM_2_TO_192,
     rows: {
-      section: 'episodes',
+      section: 'scaling',
       subjects: ({ path }: BarrierSpec) => path === 'logarithmic',
       threads: 192,
       take: 'each',

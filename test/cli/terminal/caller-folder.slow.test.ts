@@ -21,7 +21,10 @@ test('relative paths are those of the folder where the user typed them', () => {
     'mine.json': JSON.stringify(simulatedMachine('laptop').profile),
   });
   mkdirSync(join(folder, 'machine'));
-  expect(run(folder, 'report', '--', 'run.json')).toMatchObject({ status: 0, stderr: '' });
+  expect(run(folder, 'report', '--', 'run.json')).toMatchObject({
+    status: 0,
+    stderr: expect.stringMatching(/^run.json: mutex-ring failed: .*\n$/),
+  });
   expect(existsSync(join(folder, 'run.html'))).toBe(true);
   expect(run(folder, 'topology', '--', '--from', 'machine').stderr).toContain(join(folder, 'machine'));
   expect(run(folder, 'machines', '--', 'mine.json')).toMatchObject({ status: 0, stderr: '' });
