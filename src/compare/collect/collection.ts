@@ -19,6 +19,7 @@ import { reportedRoundTripNs } from '../../results/values/trials-at-distance.ts'
 import { type Case, casesOf, cpuUseOf, type Occurrence } from '../cases.ts';
 import { functionSplitter } from '../function-cases.ts';
 import { POWER_LIMITS } from '../power-limits.ts';
+import { FailedCases } from './failed-cases.ts';
 import { type CellFigures, figuresOf } from './figures.ts';
 import { labLabel } from './lab-label.ts';
 import { kindNames, machineNames } from './names.ts';
@@ -128,6 +129,8 @@ export class Collection {
   readonly comparisons = new Map<string, Comparison>();
   /** The labs that are files of scenarios, each with the question that its file exports. */
   readonly scenarioLabs = new Map<string, string | undefined>();
+  /** By the keys of `scenarioLabs`. */
+  readonly failedCases = new Map<string, FailedCases>();
   readonly runs = new Map<string, Run>();
   readonly duplicates: Duplicate[] = [];
   readonly methods = new Set<string>();
@@ -162,8 +165,7 @@ export class Collection {
     if (!record.complete) this.unfinished.add(path);
     for (const { id, checks } of record.cells)
       if (!checks.invariantsHeld) this.incorrect.push({ path, cell: id, why: checks.details[0] ?? 'a check failed' });
-    if (record.lab.name === SCENARIO_LAB)
-      this.scenarioLabs.set(labLabel(record), this.scenarioLabs.get(labLabel(record)) ?? record.lab.heading?.question);
+    if (record.lab.name === SCENARIO_LAB) this.#addScenarioLab(reported, ownSections);
     const machine = this.#machineOf(record, origin);
     machine.files.add(file);
     machine.traits.set(labLabel(record), traitsOf(record));
@@ -204,6 +206,13 @@ export class Collection {
     for (const [at, name] of machineNames(machines).entries()) machines[at].name = name;
     const kinds = [...this.kinds.values()];
     for (const [at, name] of kindNames(kinds).entries()) kinds[at].name = name;
+  }
+
+  #addScenarioLab(record: LabResult, sections: readonly MeasuredSection[]): void {
+    const lab = labLabel(record);
+    this.scenarioLabs.set(lab, this.scenarioLabs.get(lab) ?? record.lab.heading?.question);
+    const failed = known(this.failedCases, lab, () => new FailedCases());
+    for (const { section, rows } of sections) failed.add(rows, section, record.runId);
   }
 
   #merge(fromKey: string, intoKey: string): void {

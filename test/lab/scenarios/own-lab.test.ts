@@ -8,7 +8,7 @@ import { collect } from '../../../src/compare/collect/collect.ts';
 import { renderCollection } from '../../../src/compare/collect/page.ts';
 import { PROJECT } from '../../../src/io/paths.mjs';
 import { renderReport } from '../../../src/report/page/page.ts';
-import type { LabResult } from '../../../src/results/format/schema.ts';
+import { type LabResult, SCHEMA_VERSION } from '../../../src/results/format/schema.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { experiment } from '../invented-experiments.ts';
 
@@ -46,4 +46,22 @@ test('the report and the collection show the title, the question and every swept
     for (const shown of [screen, page]) expect(shown).toContain(text);
   expect(screen).toContain('3 runs of 2 labs');
   expect(page).toContain('Other &lt;b&gt;');
+});
+
+test.for([
+  ['one swept value', (spins: number) => spins === 10, 'turns (10 spins) failed in 2 runs: It threw a TypeError.'],
+  ['every case', () => true, 'turns (10000 spins) failed in 2 runs: It threw a TypeError.'],
+] as const)('the collection has a line for %s that has failed on every machine', async ([, fails, sentence]) => {
+  const record = await measure(EXAMPLE);
+  const cells = record.cells.map((cell) =>
+    cell.subject === 'turns' && fails(cell.params.spins)
+      ? { ...cell, trials: [], error: 'It threw a TypeError.' }
+      : cell,
+  );
+  const stored = (runId: string): string => JSON.stringify({ ...record, schemaVersion: SCHEMA_VERSION, cells, runId });
+  const folder = temporaryFolder({ 'ada/spin.json': stored('A'), 'bob/spin.json': stored('B') });
+  const collected = await collect([folder], new AbortController().signal, () => {});
+  const lines: string[] = [];
+  printCollection({ columns: 200, line: (text = '') => lines.push(text) } as unknown as Output, collected);
+  for (const shown of [lines.join(' '), renderCollection(collected)]) expect(shown).toContain(sentence);
 });
