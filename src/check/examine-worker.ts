@@ -2,10 +2,10 @@
 import { parentPort } from 'node:worker_threads';
 import { acceptIfAnswer } from '../kernel/accept-answer.ts';
 import { subjectAt } from '../kernel/registry.ts';
-import { examine } from './examine.ts';
 import type { Answer, ExamineJob } from './examine-all.ts';
 import { Library } from './explore/compile/library.ts';
 import { programsFor } from './programs-for.ts';
+import { examineClaims } from './violated-claims.ts';
 
 /** Errors caused by the program or its schedule, with a message for the user. */
 const REFUSALS: ReadonlySet<string> = new Set(['CompileError', 'ScheduleError']);
@@ -16,9 +16,10 @@ export default async function examineJob({ job, at }: { job: ExamineJob; at: num
   try {
     await acceptIfAnswer(subject);
     new Library({ driver: subject }); // reports a file outside the dialect, which Node.js may not be able to import
-    const plans = await programsFor(await subjectAt(subject));
+    const found = await subjectAt(subject);
+    const plans = await programsFor(found);
     if (typeof plans === 'string') throw new Error(`There are no programs for ${subject}.`);
-    return examine(plans[index], {
+    return await examineClaims(found, plans[index], {
       seed,
       ...(races === false && { races }),
       ...(schedule && { schedule }),

@@ -1,5 +1,5 @@
 /** Explores a planned program to the extent that its plan requires, and decides whether it passes. */
-import type { Exploration, FailureKind } from './explore/exploration.ts';
+import type { Exploration, Failure, FailureKind } from './explore/exploration.ts';
 import { type ExploreOptions, explore } from './explore/explore.ts';
 import type { Planned } from './plan.ts';
 import type { Sources } from './program.ts';
@@ -40,11 +40,15 @@ export function examine(planned: Planned, options: ExamineOptions): Examined {
 }
 
 /** Names the descriptor's entry that has promised progress, if the failure is a lack of it. */
-function withViolatedClaim({ claim, lockFree }: Planned, exploration: Exploration): Exploration {
+function withViolatedClaim(planned: Planned, exploration: Exploration): Exploration {
   const { failure } = exploration;
-  if (claim === undefined || !lockFree || !failure || !WITHOUT_PROGRESS.includes(failure.kind)) return exploration;
-  const sentence = `${failure.sentence} This violates ${claim} in the descriptor, which promises that these calls finish even if another thread stops.`;
+  if (!failure || !lacksPromisedProgress(planned, failure)) return exploration;
+  const sentence = `${failure.sentence} This violates ${planned.claim} in the descriptor, which promises that these calls finish even if another thread stops.`;
   return { ...exploration, failure: { ...failure, sentence } };
+}
+
+export function lacksPromisedProgress({ claim, lockFree }: Planned, { kind }: Failure): boolean {
+  return claim !== undefined && lockFree === true && WITHOUT_PROGRESS.includes(kind);
 }
 
 function exploreAll(planned: Planned, options: ExamineOptions): Exploration {

@@ -21,6 +21,11 @@ export async function programsFor(subject: FoundSubject): Promise<readonly Plann
   return typeof drafts === 'string' ? drafts : drafts.map((draft) => complete(subject, draft));
 }
 
+/** Returns a field with its value, as in `progress: 'lock-free'`. */
+export function entryText(spec: FoundSubject['spec'], field: string): string {
+  return `${field}: ${inspect(Reflect.get(spec, field))}`;
+}
+
 /** Adds what a draft leaves out. */
 function complete({ path, spec }: FoundSubject, { program, claimedBy, ...judged }: Draft): Planned {
   // With spurious wake-ups, threads would never stay asleep.
@@ -31,7 +36,7 @@ function complete({ path, spec }: FoundSubject, { program, claimedBy, ...judged 
     expects: [],
     ...(maySleep && { spurious: true }),
     ...judged,
-    ...(field !== undefined && { claim: `${field}: ${inspect(Reflect.get(spec, field))}` }),
+    ...(field !== undefined && { claim: entryText(spec, field) }),
     program: { privateWords: 0, ...program, driver: driver(program.driver ?? spec.kind), subject: path },
   };
 }

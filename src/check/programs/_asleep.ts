@@ -3,5 +3,5 @@ import type { Core, Draft } from '../plan.ts';
 
 /** They must end asleep, which is a deadlock, and not poll, which is a livelock. */
 export function endsAsleep({ program, ...rest }: Draft, change: Partial<Core> = {}): Draft {
-  return { ...rest, program: { ...program, ...change }, expects: ['deadlock'] };
+  return { ...rest, program: { ...program, ...change }, expects: ['deadlock'], claimedBy: 'waiting' };
 }

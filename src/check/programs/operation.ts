@@ -29,7 +29,7 @@ function together({ spec }: Parameters<typeof plan>[0], values: readonly (readon
     },
     tier: 'quick',
     // Plain reads do not race with each other; plain operations that need ownership of the line are writes.
-    expects: spec.atomic === 'plain' && spec.needs === 'ownership' ? ['race'] : [],
+    ...(spec.atomic === 'plain' && spec.needs === 'ownership' && { expects: ['race'], claimedBy: 'atomic' }),
     crashes: 1,
     ...(spec.progress === 'blocking' ? {} : { lockFree: true }),
   };
