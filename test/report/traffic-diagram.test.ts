@@ -34,6 +34,12 @@ function render(lab: string, subject: string, marks: Partial<Lane> = {}, rest: P
   return block === false ? '' : block.text;
 }
 
+test('the chart of transfers by thread count is a figure that carries its data as CSV', () => {
+  const block = render('locks', 'ticket', {}, { curve: [{ threads: 8, transfers: 12.345, atomicWrites: 1, ns: 50 }] });
+  const [, csv] = /<figure[^>]* data-title="Transfers per[^>]* data-csv="([^"]*)"><svg/.exec(block) ?? [];
+  expect(csv).toMatch(/^series,threads,.*Transfers per.*\n.*,2,[\d.]+\s+.*,8,12\.345\s+$/);
+});
+
 function laneYs(svg: string): number[] {
   return [...svg.matchAll(/class="lane" d="M0 (\d+)/g)].map(([, y]) => Number(y));
 }

@@ -4,13 +4,14 @@ const PIXEL_RATIO = 2;
 const MARGIN_PX = 16;
 const LINE_PX = 24;
 
-/** Returns a PNG. @param title - it is drawn only if the figure has no caption of its own. */
+/** Returns a PNG. @param title - it is drawn only if the figure has no caption, and no `data-title`, which it draws itself. */
 export async function figurePicture(figure: HTMLElement, title: string): Promise<Blob> {
   const box = figure.getBoundingClientRect();
   // A table that scrolls sideways is drawn whole.
   const hiddenPx = [...figure.querySelectorAll('.scroll')].map((region) => region.scrollWidth - region.clientWidth);
   const widthPx = box.width + Math.max(0, ...hiddenPx);
-  const hasTitle = figure.querySelector('.caption, figcaption:first-child') !== null;
+  const hasTitle =
+    figure.dataset.title !== undefined || figure.querySelector('.caption, figcaption:first-child') !== null;
   const top = MARGIN_PX + (hasTitle ? 0 : LINE_PX);
 
   const canvas = document.createElement('canvas');

@@ -37,6 +37,7 @@ function saveButton(figure: HTMLElement, extension: string, content: () => Promi
 
 /** Returns the figure's own title, or else the last one before it. */
 function titleOf(figure: HTMLElement): string {
+  if (figure.dataset.title !== undefined) return figure.dataset.title;
   const titles = [...document.querySelectorAll('h1, h2, h3, .opening > .caption')];
   const before = titles.findLast((title) => title.compareDocumentPosition(figure) & Node.DOCUMENT_POSITION_FOLLOWING);
   return (figure.querySelector('.caption, figcaption:first-child b') ?? before)?.textContent?.trim() ?? '';

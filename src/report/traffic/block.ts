@@ -1,7 +1,7 @@
 /** The part of a report that shows simulated cache-line transfers. */
 import { type Html, html } from '../../io/html/html.ts';
 import type { LabResult, TrafficDiagram } from '../../results/format/schema.ts';
-import { drawCurveChart } from './curve-chart.ts';
+import { renderCurveFigure } from './curve-chart.ts';
 import { colourClass, DIAGRAM_SHEET, diagramHeightPx, drawDiagram, lineNames } from './diagram.ts';
 import { countsText, legend, operationName, scaleText, textAlternative } from './wording.ts';
 
@@ -19,7 +19,7 @@ export function renderTraffic(record: LabResult): Html | false {
 <p>${scaleText(diagrams[0])}</p>
 <p class="entries">${entries}</p>
 ${diagrams.map((diagram) => renderFigure(record, diagram, diagrams))}
-${drawCurveChart(diagrams, operation)}
+${renderCurveFigure(diagrams, operation)}
 </div>`;
 }
 

@@ -3,15 +3,41 @@ import { type Html, html } from '../../io/html/html.ts';
 import { twoDigits } from '../../io/quantity.ts';
 import { fitWidth } from '../../io/text-width.ts';
 import type { TrafficDiagram } from '../../results/format/schema.ts';
+import { csvData } from '../page/table-csv.ts';
 
 export const CURVE_CHART_PX = { width: 360, height: 170 };
 const PLOT = { left: 30, right: 225, top: 34, bottom: 148 };
 const LABEL_HEIGHT_PX = 14;
 const MAX_NAME_CHARACTERS = 13;
 
-/** Returns `false` if no diagram has a curve. */
-export function drawCurveChart(diagrams: readonly TrafficDiagram[], operation: string): Html | false {
-  const curves = diagrams
+interface Point {
+  readonly threads: number;
+  readonly transfers: number;
+}
+
+interface Curve {
+  readonly name: string;
+  readonly points: readonly Point[];
+  readonly end: Point;
+}
+
+/** Returns the chart as a figure of a page, which can be saved with its data, or `false` if no diagram has a curve. */
+export function renderCurveFigure(diagrams: readonly TrafficDiagram[], operation: string): Html | false {
+  const chart = drawCurveChart(diagrams, operation);
+  const title = titleOf(operation);
+  const lines = curvesOf(diagrams).flatMap(({ name, points }) =>
+    points.map(({ threads, transfers }) => [name, threads, transfers]),
+  );
+  const csv = csvData(['series', 'threads', title], lines);
+  return chart && html`<figure class="transfer-curves" data-title="${title}"${csv}>${chart}</figure>`;
+}
+
+function titleOf(operation: string): string {
+  return `Transfers per ${operation}, simulated`;
+}
+
+function curvesOf(diagrams: readonly TrafficDiagram[]): Curve[] {
+  return diagrams
     .filter(({ curve, lanes }) => curve.some(({ threads }) => threads > lanes.length))
     .map(({ name, curve, lanes, transfers }) => {
       // With few threads, a real unfair lock changes hands far less often than a simulated one.
@@ -20,6 +46,11 @@ export function drawCurveChart(diagrams: readonly TrafficDiagram[], operation: s
       return { name, points, end: points[points.length - 1] };
     })
     .sort((a, b) => b.end.transfers - a.end.transfers);
+}
+
+/** Returns `false` if no diagram has a curve. */
+export function drawCurveChart(diagrams: readonly TrafficDiagram[], operation: string): Html | false {
+  const curves = curvesOf(diagrams);
   if (curves.length === 0) return false;
   const all = curves.flatMap(({ points }) => points);
   const threadCounts = [...new Set(all.map(({ threads }) => threads))];
@@ -35,7 +66,7 @@ export function drawCurveChart(diagrams: readonly TrafficDiagram[], operation: s
     return html`<path class="curve" d="M${corners.join('L')}"/><path class="completed" d="${corners.map((corner) => `M${corner}v.1`)}"/>
 <text x="${x(end.threads) + 8}" y="${labelY}">${fitWidth(name, MAX_NAME_CHARACTERS)}: ${twoDigits(end.transfers)}</text>`;
   });
-  const title = `Transfers per ${operation}, simulated`;
+  const title = titleOf(operation);
   const values = curves.map(
     ({ name, points }) =>
       `${name}: ${points.map(({ threads, transfers }) => `${twoDigits(transfers)} with ${threads} threads`).join(', ')}.`,
