@@ -83,7 +83,11 @@ function isUnconsumed(result: unknown): boolean {
   const chain = prototypeChain(result);
   const has = (key: PropertyKey): boolean => chain.some((owner) => typeof ownValue(owner, key) === 'function');
   if (!has('next')) return false;
-  return has(Symbol.asyncIterator) || (has(Symbol.iterator) && (result as Iterator<unknown>).next()?.done === false);
+  try {
+    return has(Symbol.asyncIterator) || (has(Symbol.iterator) && (result as Iterator<unknown>).next()?.done === false);
+  } catch {
+    return true; // the call has not taken the step that throws
+  }
 }
 
 async function attach(words: Words, connection: unknown): Promise<void> {

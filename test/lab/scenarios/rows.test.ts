@@ -187,3 +187,9 @@ test('a stored row that was not awaited has failed, and export lists neither it 
   const { stdout } = await streamsOf(exportCommand, temporaryFolder({ 'run.json': stored }), '--format', 'bencher');
   expect(Object.keys(JSON.parse(stdout))).toEqual([expect.stringContaining('/a/')]);
 });
+
+test('an iterator whose first step throws is not consumed either', async () => {
+  const file = save("export const lazy = row(function* () { throw new Error('no input'); });");
+  const { lazy } = await measureRows(file, ...FLAGS);
+  expect([lazy.error, lazy.trials]).toEqual([expect.stringMatching(/^It returns an iterator/), []]);
+});
