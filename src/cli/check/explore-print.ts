@@ -84,10 +84,12 @@ export function eventOf(answer: Answer, program: string): Record<string, unknown
   if ('refused' in answer) return { program, refused: answer.refused };
   const { failure, outcomes, ...figures } = answer.exploration;
   const { complaint } = answer;
+  // Events are saved and shared, so only the screen gets the message of a user's error.
+  const sentence = failure?.publicSentence ?? failure?.sentence;
   return {
     ...figures,
-    ...(complaint && { complaint }),
-    ...(failure && { failure: { kind: failure.kind, sentence: failure.sentence, schedule: failure.schedule } }),
+    ...(complaint && { complaint: failure?.publicSentence ?? complaint }),
+    ...(failure && { failure: { kind: failure.kind, sentence, schedule: failure.schedule } }),
   };
 }
 

@@ -65,7 +65,7 @@ async function run(args: Arguments): Promise<number> {
     onBaseline: args.has('baseline') ? onBaseline : undefined,
   });
   // These load while the program starts, when a CPU is free.
-  const [{ profile, timeline }, { printProfile }, { save }] = await Promise.all([
+  const [{ profile, timeline }, { printProfile }, { profileJson, save }] = await Promise.all([
     profiling,
     import('./print.ts'),
     import('./save.ts'),
@@ -75,7 +75,7 @@ async function run(args: Arguments): Promise<number> {
   printProfile(output, profile, misplaced);
   const files = save(output, folder, profile, timeline);
   if (files.page !== null && args.has('open')) openFile(files.page);
-  if (args.has('json')) process.stdout.write(`${JSON.stringify({ ...profile, files })}\n`);
+  if (args.has('json')) process.stdout.write(`${profileJson(profile, files)}\n`);
   if (profile.hang !== null && interruptedBy() === undefined) return EXIT.timedOut;
   return profile.exit?.code ?? EXIT.interrupted;
 }

@@ -1,6 +1,7 @@
 /** Writes the page and the trace of a profile. */
 
 import { basename, join } from 'node:path';
+import { publicArgument } from '../../io/public-text.ts';
 import { WriteFailed, writeWhole } from '../../io/write.ts';
 import { writePage } from '../../io/write-page.ts';
 import { createRunId } from '../../lab/measure/run-id.ts';
@@ -12,14 +13,26 @@ import { toCaller } from '../terminal/caller-folder.ts';
 import type { Output } from '../terminal/output.ts';
 import { paragraph } from '../terminal/output-text.ts';
 
+type Files = Record<'page' | 'trace', string | null>;
+
+/** Returns what `--json` prints. That text is saved and shared, so it has the class of a thread's error, but not its message. */
+export function profileJson(profile: ProgramProfile, files: Files): string {
+  const { command, hang } = profile;
+  const threads = hang?.threads.map((thread) => {
+    const { status } = thread;
+    return status.type === 'ended' ? { ...thread, status: { ...status, error: status.errorClass } } : thread;
+  });
+  return JSON.stringify({
+    ...profile,
+    command: command.map(publicArgument),
+    hang: hang && { ...hang, threads },
+    files,
+  });
+}
+
 /** The screen is already printed, so a file that cannot be written costs nothing else. */
-export function save(
-  output: Output,
-  folder: string,
-  profile: ProgramProfile,
-  timeline: Timeline | null,
-): Record<'page' | 'trace', string | null> {
-  const files: Record<'page' | 'trace', string | null> = { page: null, trace: null };
+export function save(output: Output, folder: string, profile: ProgramProfile, timeline: Timeline | null): Files {
+  const files: Files = { page: null, trace: null };
   if (timeline === null && !profile.hang?.threads.length) return files;
   const id = createRunId();
   const [page, trace] = [join(folder, `${id}.html`), join(folder, `${id}.trace.json`)];

@@ -1,7 +1,8 @@
 /** Why threads fail, return other results or lose to copying, and what to change. */
+import type { Reason } from '../../io/reason.ts';
 import type { Cell } from '../../results/format/schema.ts';
 import { type Context, capitalized, describe } from './context.ts';
-import { hasThreads, type Payload, PEERS, type Probe } from './protocol.ts';
+import { hasThreads, type Mismatch, type Payload, PEERS, type Probe } from './protocol.ts';
 
 export interface Problem {
   readonly sentence: string;
@@ -29,12 +30,19 @@ export function problemOf(all: readonly Cell[], { probe, mismatches }: Context):
   const wrong = cells.find(({ checks }) => !checks.invariantsHeld);
   if (!wrong) return null;
   const mismatch = mismatches.get(wrong.subject);
-  const example =
-    mismatch && `. For item ${mismatch.item}, it returned ${mismatch.found} instead of ${mismatch.expected}`;
+  const example = mismatch && exampleOf(mismatch).text;
   const sentence = `Keep the loop: ${describe(wrong)} returned other results${example ?? ''}`;
   if (mismatch?.dependsOnOrder)
     return { sentence, note: `The results depend on the order of the calls. ${EARLIER_CALLS}` };
   return { sentence, note: wrong.subject === 'promise-all' ? OVERLAPPING_CALLS : (lostClass(probe) ?? OTHER_SET_UP) };
+}
+
+/** The function's results may be private, so shared files say only which item's result differs. */
+export function exampleOf({ item, found, expected }: Mismatch): Reason {
+  return {
+    text: `. For item ${item}, it returned ${found} instead of ${expected}`,
+    publicText: `, for example for item ${item}`,
+  };
 }
 
 /** A peer may throw for reasons of its own, and passes a Buffer as a Uint8Array. Neither says anything about pool(). */

@@ -10,6 +10,7 @@ import { BUDGET_S } from '../plan/settings.ts';
 import { stagesOf } from '../plan/stages.ts';
 import { scalingCounts } from '../plan/thread-counts.ts';
 import type { LabSpec } from '../spec.ts';
+import { exampleOf } from './causes.ts';
 import { startProbed } from './function-process.ts';
 import { functionHost } from './host.ts';
 import { FUNCTION_LAB, functionLab, type Sweeps } from './lab.ts';
@@ -97,7 +98,7 @@ export async function prepareLab(
     lab: {
       ...functionLab({ ...context, neededS }, { ...sweeps, singleShotBlocks }),
       notMeasured,
-      ...(overload && { privateTexts: thrown }),
+      privateTexts: () => [...thrown, ...mismatches.values().map(exampleOf)],
     },
     registry,
     host: functionHost(host, { child, probe, timeoutS, mismatches }, settings),
