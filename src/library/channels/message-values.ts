@@ -1,8 +1,9 @@
 /** A message that is neither a string nor a typed array travels as JSON if it is plain data, and in V8's format if not. */
 import type { Binary } from '../values/buffers.ts';
 import { loadV8 } from '../values/clone.ts';
-import { Copy, type Rules } from '../values/copy.ts';
+import { Copy } from '../values/copy.ts';
 import { type Key, unpack } from '../values/notes.ts';
+import type { Rules } from '../values/rules.ts';
 
 /** JSON scans every character, whereas V8's format copies a string at once. */
 const MAX_JSON_STRING = 4096;

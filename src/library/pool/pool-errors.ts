@@ -2,8 +2,9 @@
 import { inspect } from 'node:util';
 import { codedError, type ErrorCode } from '../memory/errors.ts';
 import { cloneValue } from '../values/clone.ts';
-import { Copy, type Rules } from '../values/copy.ts';
+import { Copy } from '../values/copy.ts';
 import type { Packed } from '../values/notes.ts';
+import type { Rules } from '../values/rules.ts';
 
 const THROWN: Rules = { isThrown: true, isKept: true, trims: () => true };
 

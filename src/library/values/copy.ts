@@ -7,15 +7,16 @@
  */
 import { types } from 'node:util';
 import { typeError } from '../memory/errors.ts';
-import { typeName } from '../memory/quoted.ts';
-import { type Binary, type BufferRules, bufferOf, isBinary, replaceBuffers } from './buffers.ts';
+import { type Binary, bufferOf, isBinary, replaceBuffers } from './buffers.ts';
 import { cloneValue } from './clone.ts';
 import { Copies } from './copies.ts';
 import { createDate, readTime } from './dates.ts';
 import { isError, takeErrorApart } from './errors.ts';
 import { type Collection, type Fields, fillCollection, type Key, type Notes, type Packed } from './notes.ts';
 import {
+  cloneAsPlain,
   copyByKeys,
+  describeOpaque,
   hasOwnGetter,
   isDense,
   isHandle,
@@ -24,6 +25,7 @@ import {
   isPlainObject,
   isSimpleArray,
 } from './parts.ts';
+import type { Rules } from './rules.ts';
 import { isCloneableView, uncloneableView } from './views.ts';
 
 /** The walk recurses up to this depth. V8's serializers recurse without a limit, so a deeper value is flattened for them. */
@@ -41,21 +43,6 @@ const OPTIONAL_GETTER_DEPTH = 4;
  */
 const MAX_SMALL_FIELDS = 32;
 const REMEMBERED_EVERY = 17;
-
-export interface Rules extends BufferRules {
-  /** Whether Buffers arrive as Buffers. Otherwise they arrive as Uint8Arrays. */
-  readonly keepsBuffers?: boolean;
-  /** Whether the value is the library's own list of items. A small part that they share may be copied more than once. */
-  readonly isList?: boolean;
-  /** Whether the value was thrown. It is then treated as a field of an error. */
-  readonly isThrown?: boolean;
-  /** A transport that carries only bytes throws its own error for what it cannot carry, such as shared memory. */
-  readonly refuse?: (found: string, key: Key) => never;
-  /** Whether the fields of an error are left out if they have memory that is not shared. */
-  readonly errorsNeedSharing?: boolean;
-  /** Returns what takes the place of a new array that has only numbers. */
-  readonly adoptNumbers?: (numbers: number[]) => number[];
-}
 
 /** A field of a part of the copy. */
 type Slot = readonly [holder: Fields, key: Key];
@@ -395,21 +382,4 @@ export class Copy implements Packed {
 
 function isNoNumber(value: unknown): boolean {
   return typeof value !== 'number';
-}
-
-/** Returns undefined if the clone would be an object of Node.js, or would lack contents that are not in fields. */
-function cloneAsPlain(object: object): object | undefined {
-  const hasFields = Object.keys(object).length > 0;
-  if (!hasFields && (typeName(object) !== 'Object' || 'toJSON' in object)) return undefined;
-  try {
-    const clone = cloneValue(object);
-    return isPlainObject(clone) ? clone : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-function describeOpaque(object: object): string {
-  const type = typeName(object);
-  return type === 'Object' ? `an instance of ${object.constructor?.name} without public fields` : type;
 }

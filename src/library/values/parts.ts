@@ -2,6 +2,7 @@
 import { inspect } from 'node:util';
 import { LAYOUT_VERSION } from '../control.ts';
 import { typeName } from '../memory/quoted.ts';
+import { cloneValue } from './clone.ts';
 
 /** Up to this length, listing an array's keys is faster than inspecting it. */
 const MAX_LISTED_LENGTH = 128;
@@ -71,4 +72,21 @@ export function copyByKeys(array: readonly unknown[]): unknown[] {
 export function hasNamedProperties(array: readonly unknown[], count: number): boolean {
   if (array.length <= MAX_LISTED_LENGTH) return Object.values(array).length !== count;
   return inspect(array, WITHOUT_ELEMENTS).includes(':');
+}
+
+/** Returns undefined if the clone would be an object of Node.js, or would lack contents that are not in fields. */
+export function cloneAsPlain(object: object): object | undefined {
+  const hasFields = Object.keys(object).length > 0;
+  if (!hasFields && (typeName(object) !== 'Object' || 'toJSON' in object)) return undefined;
+  try {
+    const clone = cloneValue(object);
+    return isPlainObject(clone) ? clone : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+export function describeOpaque(object: object): string {
+  const type = typeName(object);
+  return type === 'Object' ? `an instance of ${object.constructor?.name} without public fields` : type;
 }
