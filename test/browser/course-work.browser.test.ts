@@ -176,15 +176,17 @@ describeInBrowser("work on the course's page", ({ folder, visit }) => {
       expect(await items.count()).toBeGreaterThan(0);
       expect(await items.getByRole('textbox').count()).toBe(await items.count());
       await items.getByRole('textbox').last().fill('It is fair enough.');
-      expect(await page.locator('.discussion table:visible').count()).toBe(0);
+      expect(await page.locator('.discussion table:visible, .discussed:visible').count()).toBe(0);
       await predictAll(page, '2');
       await showResults(page);
       expect(await page.locator('.discussion table:visible').count()).toBeGreaterThan(0);
+      expect(await page.locator('.discussed:visible').count()).toBe(await page.locator('.discussion').count());
       await download(page, path('class/ada.zip'));
     });
     await exercise(folder(), 'grade', 'class', 'lab:locks', '--out', 'marks');
     const rows = readMarkingCsv(readFileSync(path('marks/marking.csv')));
     expect(rows?.at(-1)).toMatchObject({ status: 'answered', answer: 'It is fair enough.' });
+    expect(rows?.at(-1)?.model_answer).toContain('futex');
     expect(rows?.at(-1)?.number).not.toContain('other version');
   });
 });

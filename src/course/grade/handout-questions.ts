@@ -41,6 +41,12 @@ export interface Handout {
   readonly questions: readonly NumberedQuestion[];
 }
 
+interface Discussion {
+  readonly questions: readonly HandoutQuestion[];
+  /** The items of the next `details` element in the section, in the order of the questions. */
+  readonly modelAnswers: readonly string[];
+}
+
 /** In a lab's handout, this matches the start of a list of questions that need no prediction. */
 export const DISCUSSION: RegExp = /(?<=Explain\s+what\s+you\s+see:\s*\n)(?=- )/;
 
@@ -89,32 +95,42 @@ export async function labHandout(lab: string): Promise<Handout> {
     const modelAnswer = withPreamble(texts.join('\n'), answerTo(numbers[0]));
     return [...predictions, { ...explanation, heading: explanation.label, modelAnswer }];
   });
-  const discussed = discussionsIn(markdown, route).flat();
-  const open = discussed.map((asked) => ({ ...asked, heading: asked.label, modelAnswer: '' }));
+  const open = discussionsIn(markdown, route).flatMap((discussion) =>
+    discussion.questions.map((asked, index) => ({
+      ...asked,
+      heading: asked.label,
+      modelAnswer: discussion.modelAnswers[index] ?? '',
+    })),
+  );
   return { route, title: `Lab ${lab}`, questions: [...questions, ...open] };
 }
 
-/** Returns the questions of each list that follows "Explain what you see:" in a lab's handout. */
-export function discussionsIn(markdown: string, route: string): HandoutQuestion[][] {
-  const discussions: HandoutQuestion[][] = [];
+/** Returns each list of questions that follows "Explain what you see:" in a lab's handout. */
+export function discussionsIn(markdown: string, route: string): Discussion[] {
+  const discussions: Discussion[] = [];
   for (const [heading, ...blocks] of splitSections(markdown)) {
     const [, after] = blocks
       .map(({ raw }) => raw)
       .join('')
       .split(DISCUSSION);
     if (after === undefined) continue;
-    const [list] = marked.lexer(after);
     // A slash would end the label in the key of a stored answer.
     const title = plainText([heading]).replaceAll('/', '-');
-    discussions.push(
-      (list as Tokens.List).items.map(({ tokens }, index) => ({
-        route,
-        label: `Explain (${title}) ${index + 1}`,
-        question: plainText(tokens),
-      })),
-    );
+    const questions = firstListIn(after).map((question, index) => ({
+      route,
+      label: `Explain (${title}) ${index + 1}`,
+      question,
+    }));
+    const [answers = ''] = splitAnswers(after).answers;
+    discussions.push({ questions, modelAnswers: firstListIn(answers) });
   }
   return discussions;
+}
+
+/** Returns the text of each item. */
+function firstListIn(markdown: string): string[] {
+  const list = marked.lexer(markdown).find((block): block is Tokens.List => block.type === 'list');
+  return list?.items.map(({ tokens }) => plainText(tokens)) ?? [];
 }
 
 /** A row of the marking sheet is read alone, so each names the machine of its figures. */

@@ -16,12 +16,14 @@ export interface Round {
 }
 
 const COMMAND = /npm run (lab:[\w-]+)(?: -- ([^#`\n]*[^#`\s]))?/g;
+/** A round ends in its own section: an earlier section may have model answers. */
+const ROUND = /^## .*\n((?:(?!## ).*\n)*?)\*\*Look\*\*/gm;
 
 /** Each section that begins with questions and then says where to **look**. @param markdown - the text of the handout. */
 export function roundsOf(markdown: string): Round[] {
   const commands = (text: string) => [...text.matchAll(COMMAND)].map(([, name, args]) => commandLine(name, args));
   const text = markdown.replaceAll('\r\n', '\n');
-  return [...text.matchAll(/^## .*\n([\s\S]*?)^\*\*Look\*\*/gm)].map(({ 1: asked, index, 0: whole }) => {
+  return [...text.matchAll(ROUND)].map(({ 1: asked, index, 0: whole }) => {
     const [intro, ...items] = asked.split(/^(?=\d+\. )/m);
     return {
       intro: linesOf(intro.replaceAll(/```[\s\S]*?```/g, '')),

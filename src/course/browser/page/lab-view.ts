@@ -23,9 +23,10 @@ export function labView(lab: PageLab): View {
 
 function drawRevealed(lab: PageLab): void {
   const revealed = lab.rounds.filter((round) => isRevealed(lab, round));
-  // The figures of a discussion would give the answers to predictions away.
+  // The figures and model answers of a discussion would give the answers to predictions away.
   const hasPredicted = revealed.length === lab.rounds.length;
-  for (const part of document.querySelectorAll<HTMLElement>('.discussion > div')) part.hidden = !hasPredicted;
+  for (const part of document.querySelectorAll<HTMLElement>('.discussion > div, .discussed'))
+    part.hidden = !hasPredicted;
   for (const part of document.querySelectorAll<HTMLElement>('.discussion > p')) part.hidden = hasPredicted;
   const shown = hasPredicted ? [...revealed, ...lab.discussions] : revealed;
   showCharts(Object.assign({}, ...shown.map(({ charts }) => charts)));
@@ -35,6 +36,8 @@ function drawRevealed(lab: PageLab): void {
 function addDiscussion({ questions, html }: PageDiscussion, place: Element): void {
   const note = element('p', { class: 'controls' }, 'The recorded results appear here after your predictions above.');
   place.append(note, withMarkup('', html));
+  for (const answers of siblingsInSection(place, 'nextElementSibling'))
+    if (answers instanceof HTMLDetailsElement) answers.classList.add('discussed');
   for (const [at, item] of [...(place.nextElementSibling?.children ?? [])].entries())
     item.append(answerField(questions[at], 'Your explanation'));
 }
