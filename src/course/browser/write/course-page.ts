@@ -147,12 +147,12 @@ async function handoutsOf(
     ...(isWhole ? [[SYLLABUS, 'about'] as const] : []),
   ]);
   const handouts = new Handouts(routes);
-  // Labs come first: without solutions, only they add source files, which other handouts may then link to.
+  // Labs come first: without solutions, only they add algorithms, which other handouts may then link to.
   const labs: PageLab[] = [];
   for (const [at, record] of recorded.entries())
     labs.push(await recordedLab(questions[at], record, handouts, solutions.ofCourse));
   const shown = exercises.map((found) => pageExercise(found, handouts, sources, hasSolution(found, solutions)));
-  const options = { hasSolutions: solutions.ofCourse, linksSources: false };
+  const options = { hasSolutions: solutions.ofCourse, linksSources: 'none' } as const;
   const about = isWhole && { ...handouts.handout(SYLLABUS, readFileSync(SYLLABUS, 'utf8'), options), isListed: true };
   const omitted = exercises
     .filter((found) => !isOfCourse(found) && handouts.omitted.has(found.handout))
@@ -172,7 +172,7 @@ async function pageLesson(lesson: Lesson, handouts: Handouts): Promise<PageLesso
     .replace(SCHEDULER, '<div class="scheduler"></div>')
     .replaceAll(SLIDE, '<div class="takeaway">\n\n$1\n\n</div>\n')
     .replaceAll(TERM, '<div class="definition">\n\n**$1:** $2\n\n</div>\n');
-  const document = handouts.handout(lesson.path, markdown, { hasSolutions: true, linksSources: false });
+  const document = handouts.handout(lesson.path, markdown, { hasSolutions: true, linksSources: 'none' });
   if (lesson.programPath === null) return { ...document, programs: null };
   return { ...document, programs: compiled(await lessonPrograms(lesson), `lesson ${lesson.number}`, 'Program') };
 }
@@ -181,7 +181,7 @@ function pageExercise(found: FoundExercise, handouts: Handouts, sources: Sources
   const { exercise, name, folder, handout, solution } = found;
   const { id, title, task, minutes, hints, rungs, puzzles } = exercise;
   const controls = puzzles ? PUZZLE_CONTROLS : CONTROLS;
-  const options = { hasSolutions, linksSources: hasSolutions, controls };
+  const options = { hasSolutions, linksSources: hasSolutions ? 'all' : 'no-algorithms', controls } as const;
   return {
     ...handouts.handout(handout, readText(handout), options),
     id,

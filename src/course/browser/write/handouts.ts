@@ -1,7 +1,7 @@
-/** Renders Markdown for the page. A link leads to another document of the page, to the web, or is only text. */
+/** Renders Markdown for the page. A link leads to another document of the page, to a download, to the web, or is only text. */
 
 import { existsSync, readFileSync } from 'node:fs';
-import { basename, dirname, extname, join, resolve, sep } from 'node:path';
+import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
 import { unescape as decodePercents } from 'node:querystring';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { classHighlighter, highlightCode } from '@lezer/highlight';
@@ -12,6 +12,7 @@ import { PROJECT, pathWithin } from '../../../io/paths.mjs';
 import { readText, requireSize } from '../../../io/user-file.ts';
 import { withoutAnswers } from '../../without-answers.ts';
 import type { PageDocument } from '../data.ts';
+import { isOwnFile, isSharedDocument, type LinkRules } from './linked-files.ts';
 
 const IMAGE_TYPES: Readonly<Record<string, string>> = {
   '.png': 'image/png',
@@ -22,10 +23,17 @@ const IMAGE_TYPES: Readonly<Record<string, string>> = {
   '.svg': 'image/svg+xml',
 };
 
-export interface HandoutOptions {
-  readonly hasSolutions: boolean;
-  /** Whether a link to a source file adds it to the page. */
-  readonly linksSources: boolean;
+/** The page shows these files. Any other file of a handout's folder becomes a download. */
+const SHOWN = /\.(?:md|m?[jt]s)$/;
+
+interface LinkedDocument {
+  readonly path: string;
+  /** A source file has this as its heading. */
+  readonly title: string;
+  readonly hasAnswers: boolean;
+}
+
+export interface HandoutOptions extends LinkRules {
   /** Stands for the first block of commands that the page has controls for; further ones are left out. */
   readonly controls?: string;
 }
@@ -39,38 +47,56 @@ export class Handouts {
   readonly omitted: Map<string, Set<string>> = new Map();
   /** By path: the route of each document of the page. */
   readonly #routes: Map<string, string>;
-  /** The paths of those that are in the page only because a handout links to them. */
-  readonly #linked: string[] = [];
+  /** Those that are in the page only because a handout links to them. */
+  readonly #linked: LinkedDocument[] = [];
 
   constructor(routes: ReadonlyMap<string, string>) {
     this.#routes = new Map(routes);
   }
 
-  /** Renders a handout, and adds the notes, reference pages and sources that it links to. */
-  handout(path: string, markdown: string, { hasSolutions, linksSources, controls }: HandoutOptions): PageDocument {
-    const add = (target: string): void => {
-      const inside = pathWithin(PROJECT, target)?.replaceAll(sep, '/');
-      if (inside === undefined || this.#routes.has(target) || !existsSync(target)) return;
-      const isSource = linksSources && /^(?:src|bench)\/.*\.(?:ts|mjs)$/.test(inside);
-      if (!isSource && !/^(?:docs|labs\/notes)\/.*\.md$/.test(inside)) return;
-      this.#routes.set(target, inside);
-      this.#linked.push(target);
+  /** Renders a handout, and adds the files that it links to. */
+  handout(path: string, markdown: string, options: HandoutOptions): PageDocument {
+    const { hasSolutions, controls } = options;
+    const follow = (target: string): string | null => {
+      if (this.#routes.has(target)) return null;
+      if (isSharedDocument(target, options)) {
+        const title = relative(PROJECT, target).replaceAll(sep, '/');
+        this.#add(title, { path: target, title, hasAnswers: true });
+      } else if (isOwnFile(target, path, options)) {
+        if (!SHOWN.test(target)) return dataAddress(target, 'application/octet-stream');
+        const title = relative(dirname(path), target).replaceAll(sep, '/');
+        const route = `${this.#routes.get(path)}/${encodeURIComponent(title)}`;
+        this.#add(route, { path: target, title, hasAnswers: hasSolutions });
+      }
+      return null;
     };
-    return this.#rendered(path, hasSolutions ? markdown : withoutAnswers(markdown), add, controls);
+    return this.#rendered(path, hasSolutions ? markdown : withoutAnswers(markdown), follow, controls);
   }
 
   /** Call it after all handouts. The links of these documents add no others. */
   linkedDocuments(): PageDocument[] {
-    return this.#linked.map((path) => {
+    return this.#linked.map(({ path, title, hasAnswers }) => {
       const text = readText(path);
       const isListed = pathWithin(join(PROJECT, 'labs'), path) !== null;
-      if (path.endsWith('.md')) return { ...this.#rendered(path, text, () => {}), isListed };
+      if (path.endsWith('.md'))
+        return { ...this.#rendered(path, hasAnswers ? text : withoutAnswers(text), () => null), isListed };
       const route = this.#routes.get(path) as string;
-      return { route, title: route, html: html`<h1>${route}</h1><pre tabindex="0"><code>${text}</code></pre>`.text };
+      return { route, title, html: html`<h1>${title}</h1><pre tabindex="0"><code>${text}</code></pre>`.text };
     });
   }
 
-  #rendered(path: string, markdown: string, onLink: (target: string) => void, controls?: string): PageDocument {
+  #add(route: string, linked: LinkedDocument): void {
+    this.#routes.set(linked.path, route);
+    this.#linked.push(linked);
+  }
+
+  /** @param follow - may give a link's target a route, or return the address from which it is downloaded. */
+  #rendered(
+    path: string,
+    markdown: string,
+    follow: (target: string) => string | null,
+    controls?: string,
+  ): PageDocument {
     const routes = this.#routes;
     let title: string | undefined;
     let unexplained = controls;
@@ -94,8 +120,9 @@ export class Handouts {
           const content = trusted(this.parser.parseInline(tokens));
           if (safeLink(href)) return html`<a href="${href}" target="_blank" rel="noreferrer">${content}</a>`.text;
           const [file, anchor] = href.split('#');
-          const target = file === '' ? path : resolve(dirname(path), file);
-          onLink(target);
+          const target = file === '' ? path : resolve(dirname(path), decodePercents(file));
+          const download = follow(target);
+          if (download) return html`<a href="${download}" download="${basename(target)}">${content}</a>`.text;
           const route = routes.get(target);
           if (route === undefined) omit(href);
           return route ? html`<a href="#${route}${anchor && `@${anchor}`}">${content}</a>`.text : content.text;
@@ -168,6 +195,10 @@ function imageAddress(href: string, folder: string): string | null {
   const type = IMAGE_TYPES[extname(path).toLowerCase()];
   const isScreenshot = type !== IMAGE_TYPES['.svg'] && pathWithin(join(PROJECT, 'docs'), path) !== null;
   if (!type || !existsSync(path) || isScreenshot) return null;
+  return dataAddress(path, type);
+}
+
+function dataAddress(path: string, type: string): string {
   requireSize(path, MAX_TEXT_BYTES);
   return `data:${type};base64,${readFileSync(path, 'base64')}`;
 }

@@ -34,13 +34,16 @@ export async function recordedLab(
     section.replace(LOOK, '<div class="round"></div>\n\n').replace(DISCUSSION, '<div class="discussion"></div>\n\n'),
   );
   return {
-    ...handouts.handout(handout, marked.join(''), { hasSolutions, linksSources: true }),
+    ...handouts.handout(handout, marked.join(''), { hasSolutions, linksSources: 'all' }),
     origin: originOf(runs.real),
     rounds: rounds.map(({ asked }, at) => ({
       questions: asked.map((one) => answered(one, findings)),
       ...ofRounds[at],
     })),
-    discussions: discussionsIn(markdown, `lab/${lab}`).map((questions, at) => ({ questions, ...ofDiscussions[at] })),
+    discussions: discussionsIn(markdown, `lab/${lab}`).map(({ questions }, at) => ({
+      questions,
+      ...ofDiscussions[at],
+    })),
   };
 }
 
