@@ -1,9 +1,10 @@
 /** What is known about the file that a write would replace, and its backup. */
-import { constants, copyFileSync, lstatSync, readFileSync, statSync } from 'node:fs';
-import { basename, extname } from 'node:path';
+import { existsSync, lstatSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { basename, dirname, extname, join } from 'node:path';
 import { checksumOf, type FileFormat, isUnedited } from './file-formats.ts';
 import { MAX_DATA_BYTES } from './limits.ts';
 import { printable } from './printable.ts';
+import { removeIfPossible } from './replace-file.ts';
 
 /** `unknown`: it may contain the user's work. `foreign`: it is certainly not from crosscore. */
 type Origin = 'none' | 'unedited' | 'unknown' | 'foreign';
@@ -30,16 +31,31 @@ export function haveSameContent(one: string, other: string): boolean {
   return size === statSync(other).size && size <= MAX_DATA_BYTES && readFileSync(one).equals(readFileSync(other));
 }
 
+/** Returns the paths of the copies that `backUp` has made of a file. */
+export function backupsOf(path: string): string[] {
+  const folder = dirname(path);
+  if (!existsSync(folder) || !statSync(folder).isDirectory()) return [];
+  const extension = extname(path);
+  const backup = new RegExp(`^${RegExp.escape(basename(path, extension))}-earlier-\\d+${RegExp.escape(extension)}$`);
+  return readdirSync(folder)
+    .filter((name) => backup.test(name))
+    .map((name) => join(folder, name));
+}
+
 /** Copies `NAME.EXT` to the first free `NAME-earlier-N.EXT`, and tells the user. */
 export function backUp(path: string): void {
   const extension = extname(path);
   const stem = path.slice(0, path.length - extension.length);
+  const content = readFileSync(path);
+  const { mode } = statSync(path);
   for (let number = 1; ; number++) {
     const backup = `${stem}-earlier-${number}${extension}`;
     try {
-      copyFileSync(path, backup, constants.COPYFILE_EXCL);
+      // `copyFile` would also call `fchmod`, which some file systems refuse.
+      writeFileSync(backup, content, { flag: 'wx', mode });
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'EEXIST') continue;
+      removeIfPossible(backup);
       throw error;
     }
     process.stderr.write(`${printable(`The earlier ${basename(path)} is kept as ${basename(backup)}.`)}\n`);
