@@ -2,6 +2,8 @@
 import { isOfCourse } from '../../course/handed-out.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { counted, listed } from '../../io/counted.ts';
+import { backupsOf, originOf } from '../../io/earlier-file.ts';
+import { PAGE } from '../../io/file-formats.ts';
 import { writePage } from '../../io/write-page.ts';
 import type { Arguments, Flags } from '../terminal/arguments.ts';
 import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
@@ -35,6 +37,8 @@ async function run(args: Arguments): Promise<number> {
   const [typed, ...words] = args.words;
   if (!/\.html?$/i.test(typed ?? ''))
     throw new UsageError(`Name the HTML file to write, as in ${commandLine('exercise', page.examples[0])}.`);
+  const path = fromCaller(typed);
+  rejectEarlierPages(path);
   const isWhole = words.length === 0;
   const { exercises, labs, lessons } = await pageContents(words, args);
   // The other subcommands start faster without these.
@@ -43,7 +47,6 @@ async function run(args: Arguments): Promise<number> {
   const records = await Promise.all(labs.map(recordedRuns));
   const solutions = { ofCourse: !args.has('no-solutions') && showsSolutions(), ofTeacher: args.has('own-solutions') };
   const { text, omitted } = await browserCourse({ exercises, records, lessons, isWhole, solutions });
-  const path = fromCaller(typed);
   writePage(path, text);
 
   const output = new Output(false, new AbortController());
@@ -62,11 +65,25 @@ async function run(args: Arguments): Promise<number> {
       `It ${solutions.ofTeacher ? 'includes' : 'leaves out'} the solutions and answers of your own exercises.`,
     );
   for (const { id, addresses } of omitted) {
-    const advice = 'A link needs a web address, and an image must be a local file.';
+    const advice =
+      "A link needs a web address, or a file in the exercise's folder that is not its solution or grader. An image must be a local file.";
     paragraph(output, `The page lacks what the handout of ${id} refers to: ${listed(addresses)}. ${advice}`, 'yellow');
   }
   paragraph(output, `To grade what students download from it: ${commandLine('exercise', 'grade DIR')}`);
   if (hasPublic && !solutions.ofCourse) paragraph(output, PUBLIC_SOLUTIONS);
   await output.flush();
   return EXIT.done;
+}
+
+/** The page's folder is published, so a backup there would hand out the solutions that an earlier page has. */
+function rejectEarlierPages(path: string): void {
+  if (originOf(path, PAGE) === 'unknown')
+    throw new UsageError(
+      `${toCaller(path)} has been edited, or is from an older release, and may contain solutions. Delete it or move it out of the folder that you publish, and run the command again.`,
+    );
+  const backups = backupsOf(path).map(toCaller);
+  if (backups.length > 0)
+    throw new UsageError(
+      `A backup of an earlier page may contain solutions. Delete ${listed(backups)} from the folder that you publish, and run the command again.`,
+    );
 }
