@@ -40,22 +40,43 @@ export async function upload(files: readonly File[], course: CourseData): Promis
   const notes = new Set([...states.flatMap(mergeState), ...contents.flatMap((content) => content.notes)]);
   const loaded = new Set<string>();
   const replaced = new Set<string>();
-  for (const { sources } of contents)
-    for (const [id, candidates] of Map.groupBy(sources, (source) => source.id)) {
-      const preferred = preferredSources(candidates, course.fileNames[id]);
-      if (preferred.some(({ text }) => text !== preferred[0].text)) {
-        const paths = listed(preferred.map(({ path }) => path));
-        notes.add(`${id} was not loaded: ${paths} differ. Load one of them by itself.`);
-        continue;
-      }
+  for (const [index, { sources }] of contents.entries()) {
+    const chosen = chooseSources(sources, course, notes);
+    const declined = confirmReplacing(chosen, files[index].name, course);
+    if (declined.length > 0) notes.add(`Your code for ${listed(declined)} was kept.`);
+    for (const { id, text } of chosen) {
+      if (declined.includes(id)) continue;
       loaded.add(id);
-      if (workOn(id, course.exercises).replace(preferred[0].text)) replaced.add(id);
+      if (workOn(id, course.exercises).replace(text)) replaced.add(id);
     }
+  }
   const withoutSources =
     states.length > 0 ? 'Loaded your progress and written answers, but no code.' : 'No exercise was loaded.';
   const done = loaded.size > 0 ? `Loaded ${listed([...loaded])}.` : withoutSources;
   const kept = replaced.size > 0 ? `What you had for ${listed([...replaced])} is under Earlier versions.` : '';
   return [done, kept, ...notes].filter(Boolean).join(' ');
+}
+
+/** Returns one source for each exercise. Where that is ambiguous, it adds a note instead. */
+function chooseSources(sources: readonly Source[], { fileNames }: CourseData, notes: Set<string>): Source[] {
+  return [...Map.groupBy(sources, ({ id }) => id)].flatMap(([id, candidates]) => {
+    const preferred = preferredSources(candidates, fileNames[id]);
+    if (preferred.every(({ text }) => text === preferred[0].text)) return preferred[0];
+    const paths = listed(preferred.map(({ path }) => path));
+    notes.add(`${id} was not loaded: ${paths} differ. Load one of them by itself.`);
+    return [];
+  });
+}
+
+/** Asks before code that has passed is replaced, because the next download would hand in the other code. Returns the ids to keep. */
+function confirmReplacing(sources: readonly Source[], fileName: string, { exercises }: CourseData): string[] {
+  const passed = sources.flatMap(({ id, text }) => {
+    const work = workOn(id, exercises);
+    return work.hasPassed && !work.isChanged && work.text !== text ? id : [];
+  });
+  if (passed.length === 0) return [];
+  const question = `Your code for ${listed(passed)} has passed. Replace it with the code in ${fileName}? If you cancel, your code stays, and everything else is loaded.`;
+  return confirm(question) ? [] : passed;
 }
 
 /** Asks before the work of two students is mixed, which cannot be undone. */
