@@ -1,7 +1,7 @@
 /** Finds a deadlock in which threads spin. No step shows it, since they can always take another one. */
 import { listed } from '../../io/counted.ts';
 import { STATUS } from '../explore/layout.ts';
-import type { Machine } from '../explore/machine.ts';
+import { EVENT, type Machine } from '../explore/machine.ts';
 import { replay } from '../explore/replay.ts';
 import type { Game } from './game.ts';
 import { judgeOf } from './judge.ts';
@@ -23,13 +23,15 @@ function stuckAfter(game: Game, path: readonly number[]): Way | null {
   const machine = judgeOf(game, false);
   const inTurn = Array.from({ length: ROUNDS }, () => [...game.codes.keys()]).flat();
   replay(machine, [...path, ...inTurn]);
-  const spinning = threadsWith(machine, STATUS.RUNNABLE);
+  // A spinning thread may nap between its polls.
+  const napping = [...game.codes.keys()].filter((thread) => (machine.choices() >>> (EVENT.TIMEOUT + thread)) & 1);
+  const spinning = [...threadsWith(machine, STATUS.RUNNABLE), ...napping].sort((a, b) => a - b);
   if (machine.fault || spinning.length === 0) return null;
   const search = new ShortestFault(judgeOf(game), path);
   search.run(Number.POSITIVE_INFINITY);
   const { way } = search;
   if (way?.fault.kind !== 'livelock' || way.path.length > path.length) return null;
-  const asleep = threadsWith(machine, STATUS.ASLEEP);
+  const asleep = threadsWith(machine, STATUS.ASLEEP).filter((thread) => !napping.includes(thread));
   const fates = [fateText(spinning, 'spin'), ...(asleep.length > 0 ? [fateText(asleep, 'sleep')] : [])];
   const sentence = `Deadlock: whatever runs next, ${fates.join(', and ')}.`;
   return { ...way, fault: { ...way.fault, sentence, threads: [...spinning, ...asleep] } };

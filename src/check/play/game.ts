@@ -4,6 +4,8 @@ import type { Events, Prepared } from '../explore/prepared.ts';
 export interface Game extends Prepared, Events {
   /** The model checker finds no fault in it, and the player is told so. */
   readonly isCorrect?: true;
+  /** Its threads can spin forever, and it is small enough to search for that after each step. */
+  readonly canHang?: boolean;
   /** The page has no model with which to check the results of its operations. */
   readonly ignoresResults?: boolean;
 }

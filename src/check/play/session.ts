@@ -180,7 +180,8 @@ export class Session {
       const sentence = fault.sentence || traceOf(machine, made, '', fault).sentence;
       faults.push({ kind: fault.kind, sentence, steps: made.length, preemptions });
     }
-    const endless = faults.length === 0 && this.game.program.mustEnd ? endlessWait(this.game, path) : null;
+    const { program, canHang } = this.game;
+    const endless = faults.length === 0 && (program.mustEnd || canHang) ? endlessWait(this.game, path) : null;
     if (endless) {
       const { kind, sentence } = endless.fault;
       faults.push({ kind, sentence, steps: endless.path.length, preemptions: endless.preemptions });

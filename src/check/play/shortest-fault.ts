@@ -90,6 +90,12 @@ export class ShortestFault {
     return this.hasEnded;
   }
 
+  /** Continues until it knows any way to a fault, or has seen this many states. */
+  firstWay(maxStates: number): Way | null {
+    while (!this.way && !this.isComplete && this.states <= maxStates) this.#next();
+    return this.way;
+  }
+
   /** Words that no execution has read so far stay out of the states; if one is read later, the search begins again. */
   #begin(): void {
     const machine = this.#machine;

@@ -68,9 +68,8 @@ async function run(args: Arguments): Promise<number> {
   const path = pathFor(name, args);
   const subject = subjects.find(({ spec }) => spec.name === name);
   const bug = bugs.find((one) => one.name === name);
-  const write = async (found: FoundSubject): Promise<void> => writePage(path, await pageOf(found, args));
-  if (subject) await write(subject);
-  else if (bug) await withSeeded(bug, subjects, write);
+  if (subject) writePage(path, await pageOf(subject, args));
+  else if (bug) writePage(path, await withSeeded(bug, subjects, (seeded) => pageOf(seeded, args, true)));
   return written(path, args);
 }
 
@@ -123,7 +122,7 @@ function written(path: string, args: Arguments): number {
   return EXIT.done;
 }
 
-async function pageOf(subject: FoundSubject, args: Arguments): Promise<string> {
+async function pageOf(subject: FoundSubject, args: Arguments, isSeeded = false): Promise<string> {
   const plans = await programsFor(subject).catch((error: Error) => {
     if (error.name === 'ContractError') throw error;
     throw new UsageError(`The init function of ${subject.spec.name} failed: ${error.message}.`);
@@ -131,19 +130,28 @@ async function pageOf(subject: FoundSubject, args: Arguments): Promise<string> {
   if (typeof plans === 'string') throw new UsageError(`${subject.spec.name} has no programs to play. ${plans}`);
   // A seeded bug, or a learner's file.
   const mayBeBroken = !subject.path.startsWith(join(PROJECT, 'src'));
+  const choose = (all: readonly PlanToPlay[]): PlanToPlay | undefined => {
+    const broken = mayBeBroken ? firstBroken(all) : undefined;
+    if (isSeeded && !broken)
+      throw new UsageError(
+        `The seeded bug ${subject.spec.name} does not show in a program that is small enough to schedule by hand. Try ${commandLine('play', 'tas-locks-in-two-steps')}.`,
+      );
+    return broken;
+  };
   return pageFor(
     plans,
     args,
     (shown, start) => playPage(subject, playData(subject, shown, start, !mayBeBroken)),
-    mayBeBroken,
+    choose,
   );
 }
 
+/** @param choose - returns the program to open without --program, if that is not the first. */
 async function pageFor(
   plans: readonly Planned[],
   args: Arguments,
   write: (shown: readonly PlanToPlay[], start: Start) => Promise<string>,
-  mayBeBroken = false,
+  choose?: (all: readonly PlanToPlay[]) => PlanToPlay | undefined,
 ): Promise<string> {
   const wanted = args.text('program');
   // Where a thread must sleep forever, it would look broken.
@@ -153,10 +161,12 @@ async function pageFor(
   const schedule = args.text('replay') ?? '';
   try {
     if (schedule) readSchedule(schedule);
-    const broken = mayBeBroken && wanted === undefined ? firstBroken(all) : undefined;
-    const first = broken ?? programNamed(all, wanted ?? '');
+    const chosen = wanted === undefined ? choose?.(all) : undefined;
+    const first = chosen ?? programNamed(all, wanted ?? '');
     const quick = all.filter(({ planned }) => planned.tier === 'quick');
-    const shown = quick.includes(first) ? quick : [first]; // with all others, the page would be too large
+    // With all other programs, the page would be too large.
+    const shown =
+      first.planned.tier === 'quick' ? quick.map((plan) => (plan.index === first.index ? first : plan)) : [first];
     return await write(shown, { program: first.planned.program.name, schedule });
   } catch (error) {
     // These say what is wrong with what the user typed or wrote.

@@ -30,6 +30,7 @@ export interface ProgramData extends Events {
   readonly planned: number;
   readonly identity: string;
   readonly isCorrect?: true;
+  readonly canHang?: boolean;
   readonly ignoresResults?: boolean;
   /** The structure's initial words if it has been used before: pairs of word and value. */
   readonly used?: readonly (readonly [number, number])[];

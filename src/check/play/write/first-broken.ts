@@ -2,22 +2,17 @@ import { prepared } from '../../explore/prepared.ts';
 import { Session } from '../session.ts';
 import type { PlanToPlay } from './play-data.ts';
 
-/** Most programs that show a bug show it soon; with some bugs, the others have no end. */
-const ROUNDS_MS = [10, 50, 100];
+/** With some bugs, a program has no end of states. A limit on states, unlike one on time, is the same on every machine. */
+const MAX_STATES = 10_000;
 
-/** The first quick program that a short search breaks: most programs do not show a bug. Undefined: none. */
+/** Returns the first quick program in which a search of limited size finds a fault: most programs do not show a bug. */
 export function firstBroken(plans: readonly PlanToPlay[]): PlanToPlay | undefined {
-  const searches = plans
-    .filter(({ planned }) => planned.tier === 'quick')
-    .map((plan) => {
-      const { planned } = plan;
-      const session = new Session({ ...planned, ...prepared(planned.program, planned) });
-      return { plan, search: session.shortestFault() };
-    });
-  for (const ms of ROUNDS_MS)
-    for (const { plan, search } of searches) {
-      search.run(ms);
-      if (search.way) return plan;
-    }
+  for (const plan of plans) {
+    const { planned } = plan;
+    if (planned.tier !== 'quick') continue;
+    const session = new Session({ ...planned, ...prepared(planned.program, planned) });
+    const way = session.shortestFault().firstWay(MAX_STATES);
+    if (way) return { ...plan, canHang: way.fault.kind === 'livelock' };
+  }
   return undefined;
 }

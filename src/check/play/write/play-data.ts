@@ -17,6 +17,8 @@ export interface PlanToPlay {
   /** Its number in the subject's plan. */
   readonly index: number;
   readonly sources?: Sources;
+  /** As in `Game`. */
+  readonly canHang?: boolean;
 }
 
 export interface Written {
@@ -37,13 +39,14 @@ export function playData(
 ): Written {
   const sites = numbering<Site>(JSON.stringify);
   const advance = numbering<string>(String);
-  const programs = plans.map(({ planned, index, sources }): ProgramData => {
+  const programs = plans.map(({ planned, index, sources, canHang }): ProgramData => {
     const { spurious, crashes, program: given } = planned;
     const { program, codes, identity } = prepared(given, planned, sources);
     return {
       planned: index,
       identity,
       ...(isChecked && planned.expects.length === 0 && { isCorrect: true }),
+      ...(canHang && { canHang }),
       ...(spurious && { spurious }),
       ...(crashes && { crashes }),
       ...(given.before && { used: changedWords(given, program) }),
