@@ -2,7 +2,7 @@
 
 import type { CopyCheck } from '../../course/grade/copies.ts';
 import { type Grade, totalOf } from '../../course/grade/grade.ts';
-import type { TypedName } from '../../course/grade/grade-files.ts';
+import type { PersonalName } from '../../course/grade/grade-files.ts';
 import { counted } from '../../io/counted.ts';
 import { table } from '../../io/table.ts';
 import { printable } from '../../io/text-width.ts';
@@ -10,7 +10,7 @@ import { paragraph, type TextOutput } from '../terminal/output-text.ts';
 
 const MAX_IGNORED = 5;
 
-export function printGrades(output: TextOutput, all: readonly Grade[], names: readonly TypedName[]): void {
+export function printGrades(output: TextOutput, all: readonly Grade[], names: readonly PersonalName[]): void {
   const withName = (student: string): string => {
     const name = names.find((typed) => typed.student === student)?.name;
     return name && name !== student ? `${student} (${name})` : student;

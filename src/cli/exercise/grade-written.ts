@@ -5,7 +5,7 @@ import type { Student } from '../../course/grade/class-files.ts';
 import { type WrittenSheet, writeMarkingSheet, writeWrittenAnswers } from '../../course/grade/grade-files.ts';
 import { exerciseHandout, type Handout, labHandout } from '../../course/grade/handout-questions.ts';
 import { hasInvalidMark, markTotals, needsMark } from '../../course/grade/marking-totals.ts';
-import { typedName, unreadableFiles, writtenAnswers } from '../../course/grade/student-answers.ts';
+import { personalName, unreadableFiles, writtenAnswers } from '../../course/grade/student-answers.ts';
 import { labsWithQuestions } from '../../course/predict/find.ts';
 import { counted, listed } from '../../io/counted.ts';
 import { printable } from '../../io/printable.ts';
@@ -45,7 +45,7 @@ export function gatherWritten(
   const shown = showsSolutions() ? handouts : handouts.map(withoutModelAnswers);
   const sheet = writeMarkingSheet(folder, students, shown);
   printSheet(output, folder, sheet);
-  for (const [name, namesakes] of Map.groupBy(students, typedName)) {
+  for (const [name, namesakes] of Map.groupBy(students, personalName)) {
     if (name === '' || namesakes.length < 2) continue;
     const submissions = listed(namesakes.map((student) => printable(student.name)));
     paragraph(
@@ -60,13 +60,9 @@ export function gatherWritten(
   if (others.length > 0)
     paragraph(output, `There are also answers for ${listed(others)}. Name those that you want to mark.`);
   printDocuments(output, students, sheet);
-  const damaged = students.flatMap(unreadableFiles).map(printable);
-  if (damaged.length > 0)
-    paragraph(
-      output,
-      `Written answers may be missing because of damage to ${listed(damaged)}. Ask for them again.`,
-      'yellow',
-    );
+  const unreadable = students.flatMap(unreadableFiles);
+  if (unreadable.length > 0) paragraph(output, 'Written answers may be missing:', 'yellow');
+  for (const sentence of unreadable) paragraph(output, printable(sentence), 'yellow');
 }
 
 /** Leaves out the files whose rows all have a mark. */

@@ -11,7 +11,7 @@ import { SOURCE } from '../../course/grade/file-names.ts';
 import type { Grade } from '../../course/grade/grade.ts';
 import { gradeClass, type Task } from '../../course/grade/grade-class.ts';
 import { writeGrades } from '../../course/grade/grade-files.ts';
-import { typedName, unreadableFiles } from '../../course/grade/student-answers.ts';
+import { personalName, unreadableFiles } from '../../course/grade/student-answers.ts';
 import { hasFileFor, submissionOf } from '../../course/grade/submission.ts';
 import { MAX_MEMORY_MB, MAX_SECONDS } from '../../course/judge.ts';
 import { commandLine } from '../../io/command-line.ts';
@@ -21,6 +21,7 @@ import { type Arguments, type Flags, wholeNumber } from '../terminal/arguments.t
 import { fromCaller, REPORTS, toCaller } from '../terminal/caller-folder.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
+import { paragraph } from '../terminal/output-text.ts';
 import { writableFolder } from '../terminal/writable-folder.ts';
 import { EXERCISES_FLAG, knownFolders, withFolders } from './choose.ts';
 import { effortOf } from './effort.ts';
@@ -94,7 +95,7 @@ async function run(args: Arguments): Promise<number> {
   const all = await Promise.all(withFolders(known, [...named, ...points.keys()]).map(exerciseIn));
   const layout = args.has('gradescope') ? 'gradescope' : args.has('single') ? 'single' : 'class';
   const isSingle = layout !== 'class';
-  const { students, ignored } = await classFiles(root, all, isSingle);
+  const { students, ignored, warning } = await classFiles(root, all, isSingle);
   if (students.length === 0)
     throw new UsageError(`There is no submission in ${typed}. Each student needs a folder, an archive or a .ts file.`);
   // An exercise with points counts in the total even if no student has submitted it.
@@ -124,6 +125,7 @@ async function run(args: Arguments): Promise<number> {
   const out = writableFolder(given ? fromCaller(given) : join(REPORTS, 'grades', gradedAt.replaceAll(':', '-')));
   const stop = new AbortController();
   const output = new Output(false, stop);
+  if (warning) paragraph(output, printable(warning), 'yellow');
   if (exercises.length === 0) {
     gatherWritten(output, out, students, handouts);
     printIgnored(output, ignored);
@@ -137,7 +139,7 @@ async function run(args: Arguments): Promise<number> {
   output.progress.end();
 
   const check = findCopies(tasks);
-  const names = students.map((student) => ({ student: student.name, name: typedName(student) }));
+  const names = students.map((student) => ({ student: student.name, name: personalName(student) }));
   printGrades(output, grades, names);
   printIgnored(output, ignored);
   printCopies(output, check, !isSingle);

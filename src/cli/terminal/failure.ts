@@ -33,6 +33,7 @@ const EXPECTED = new Set([
   'WriteFailed',
   'InvalidResult',
   'InvalidText',
+  'UnreadableClass',
   'Incomparable',
   'InstallFailed',
   'CannotStart',

@@ -10,7 +10,9 @@ import type { FoundExercise } from '../find.ts';
 import type { Written } from '../written-answers.ts';
 import { HANDOUT, isEditedCopy, isEditedHandout, teachersPath } from './edited-handouts.ts';
 import { isNamedFor, SOURCE, withoutExercise } from './file-names.ts';
+import { GRADESCOPE_METADATA, gradescopeNames } from './gradescope-names.ts';
 import { areFromCanvas, platformName } from './platform-names.ts';
+import { cannotRead, studentText } from './student-text.ts';
 import { isWrittenFile, readWritten } from './written-files.ts';
 
 export interface StudentFile {
@@ -22,6 +24,8 @@ export interface StudentFile {
   readonly content: Buffer | UnreadableFile | null;
   /** Only for a file with written answers. `null`: it is damaged. */
   readonly written?: Written | null | undefined;
+  /** Why a file with written answers has no text at all. */
+  readonly fault?: UnreadableFile | undefined;
   /** It has the path of a handout or of another file of the teacher, but not its content. */
   readonly isEditedHandout?: boolean | undefined;
   /** For a file whose content is not kept. It shows whether a later submission has changed the file. */
@@ -30,6 +34,8 @@ export interface StudentFile {
 
 export interface Student {
   readonly name: string;
+  /** The people who have handed it in, if the course platform names them apart from the folder. */
+  readonly submitters?: readonly string[] | undefined;
   readonly files: readonly StudentFile[];
 }
 
@@ -37,30 +43,43 @@ export interface ClassFiles {
   readonly students: readonly Student[];
   /** Files that belong to no student, or whose path leads out of their archive. */
   readonly ignored: readonly string[];
+  /** Why the platform's list of names could not be used. */
+  readonly warning?: string | undefined;
+}
+
+/** The folder or archive of a whole class cannot be read. The message is one sentence. */
+class UnreadableClass extends Error {
+  override name = 'UnreadableClass';
 }
 
 interface Entry extends Omit<StudentFile, 'path'> {
   /** An empty folder ends in ''. */
   readonly parts: readonly string[];
+  /** The content of a file with the name of Gradescope's metadata. */
+  readonly metadata?: Buffer | UnreadableFile;
 }
 
 const ARCHIVE = new RegExp(`${TAR.source}|\\.(?:zip|7z|rar|tar\\.\\w+)$`, 'i');
 
-/** @param isSingle - all files are one student's. That is also so if the top looks like a submission. */
+/**
+ * @param isSingle - all files are one student's. That is also so if the top looks like a submission.
+ * @throws UnreadableClass
+ */
 export async function classFiles(
   root: string,
   exercises: readonly FoundExercise[],
   isSingle: boolean,
 ): Promise<ClassFiles> {
-  const all = await entriesIn(root, exercises);
+  const all = await entriesIn(root, exercises, isSingle);
   const ignored = all.filter(({ parts }) => parts.includes('..')).map(({ origin }) => origin);
   const inside = all.filter(({ parts }) => !parts.includes('..'));
   const byStudent = new Map<string, StudentFile[]>();
-  const add = (name: string, parts: readonly string[], { parts: _, ...file }: Entry): void => {
+  const add = (name: string, parts: readonly string[], { parts: _, metadata: __, ...file }: Entry): void => {
     const key = name.normalize(); // macOS decomposes accents
     if (!byStudent.has(key)) byStudent.set(key, []);
     byStudent.get(key)?.push({ ...file, path: parts.join('/') });
   };
+  let roster: Entry | undefined;
   if (isSingle || (isSubmission(inside, exercises) && !isClass(inside, exercises))) {
     const name = basename(root).replace(ARCHIVE, '');
     byStudent.set(name.normalize(), []);
@@ -70,7 +89,9 @@ export async function classFiles(
     const isCanvas = areFromCanvas(
       new Set(entries.filter(({ content, written }) => content || written).map(({ parts }) => parts[0])),
     );
+    roster = entries.find(isRoster);
     for (const entry of entries) {
+      if (entry === roster) continue;
       const [top, ...below] = entry.parts;
       const { student, file } = platformName(top, isCanvas) ?? {};
       if (student) add(student, file ? [file, ...below] : below, entry);
@@ -80,12 +101,27 @@ export async function classFiles(
       else if (top !== '') ignored.push(entry.origin);
     }
   }
-  const students = [...byStudent].map(([name, files]) => ({ name, files }));
-  return { students: students.sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })), ignored };
+  const { names, warning } = namesIn(roster);
+  const students = [...byStudent].map(([name, files]) => ({ name, submitters: names?.get(name), files }));
+  students.sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
+  return { students, ignored, warning };
+}
+
+/** Only the file beside the students' folders is Gradescope's. A student could hand in one of the same name. */
+function isRoster({ parts, metadata }: Entry): boolean {
+  return parts.length === 1 && metadata !== undefined;
+}
+
+function namesIn(roster: Entry | undefined): { names?: ReadonlyMap<string, string[]>; warning?: string } {
+  if (roster?.metadata === undefined) return {};
+  const names = gradescopeNames(roster.metadata);
+  if (names instanceof UnreadableFile)
+    return { warning: `Gradescope's names are missing. ${cannotRead(roster.origin, names)}` };
+  return { names };
 }
 
 /** Nothing is unpacked to the disk, so the names in an archive can do no harm. */
-async function entriesIn(root: string, exercises: readonly FoundExercise[]): Promise<Entry[]> {
+async function entriesIn(root: string, exercises: readonly FoundExercise[], isSingle: boolean): Promise<Entry[]> {
   const entries: Entry[] = [];
   const isFile = statSync(root).isFile();
   const partsOf = (path: string): string[] => {
@@ -93,9 +129,9 @@ async function entriesIn(root: string, exercises: readonly FoundExercise[]): Pro
     const parts = below.filter((part, at) => part !== '.' && (part !== '' || (at > 0 && at === below.length - 1)));
     return isFile && parts.length === 0 ? [basename(root)] : parts;
   };
-  const add = (path: string, content: Entry['content'], written?: Entry['written']): void => {
+  const add = (path: string, content: Entry['content'], more?: Pick<Entry, 'written' | 'fault' | 'metadata'>): void => {
     const parts = partsOf(path);
-    entries.push({ parts, origin: parts.join('/'), content, written });
+    entries.push({ parts, origin: parts.join('/'), content, ...more });
   };
   const addDocument = (path: string, checksum?: Checksum, isEditedHandout?: boolean): void => {
     const parts = partsOf(path);
@@ -109,16 +145,28 @@ async function entriesIn(root: string, exercises: readonly FoundExercise[]): Pro
   const originalOf = (path: string): string | undefined =>
     isSource(path) ? undefined : teachersPath(partsOf(path).join('/'), exercises);
   const isWanted = (path: string): boolean =>
-    isSource(path) || isWrittenFile(basename(path)) || HANDOUT.test(path) || originalOf(path) !== undefined;
+    isSource(path) ||
+    basename(path) === GRADESCOPE_METADATA ||
+    isWrittenFile(basename(path)) ||
+    HANDOUT.test(path) ||
+    originalOf(path) !== undefined;
   /** By the innermost archive: a small one can unpack to any size. */
   const unpackedBytes = new Map<string, number>();
   for await (const { path, content } of handedIn(root, addDocument, isWanted)) {
+    if (path === root && !isSingle && content instanceof UnreadableFile)
+      throw new UnreadableClass(cannotRead(basename(root), content));
+    if (basename(path) === GRADESCOPE_METADATA) {
+      add(path, null, { metadata: content });
+      continue;
+    }
     if (HANDOUT.test(path)) {
       addHandout(path, content, isEditedHandout(partsOf(path).join('/'), content, exercises));
       continue;
     }
     if (isWrittenFile(basename(path))) {
-      add(path, null, readWritten(basename(path), content));
+      const text = studentText(content);
+      if (text instanceof UnreadableFile) add(path, null, { written: null, fault: text });
+      else add(path, null, { written: readWritten(basename(path), text) });
       continue;
     }
     const original = originalOf(path);
@@ -164,6 +212,7 @@ function isClass(entries: readonly Entry[], exercises: readonly FoundExercise[])
 
 /** The entries below the folders and zip files that only wrap the class. `null`: there is just one student. */
 function unwrapped(entries: readonly Entry[], exercises: readonly FoundExercise[]): readonly Entry[] | null {
+  if (entries.some(isRoster)) return entries;
   const owned = entries.filter(({ parts, content }) => parts.length > 1 || content || platformName(parts[0]));
   const tops = new Set(owned.map(({ parts }) => parts[0]));
   if (tops.size > 1 || [...tops].some((top) => platformName(top))) return entries;

@@ -23,8 +23,8 @@ import { markingCsv, readMarkingCsv } from './marking-table.ts';
 import { markTotals, totalsCsv } from './marking-totals.ts';
 import { writtenText } from './written-text.ts';
 
-/** `name` is the one that the student typed into the page, or empty. */
-export interface TypedName {
+/** `name` is from the course platform, or else the one that the student typed into the page, or empty. */
+export interface PersonalName {
   readonly student: string;
   readonly name: string;
 }
@@ -37,7 +37,7 @@ export interface ClassGrades {
   readonly grades: readonly Grade[];
   readonly ignored: readonly string[];
   readonly copies: readonly Copies[];
-  readonly names: readonly TypedName[];
+  readonly names: readonly PersonalName[];
 }
 
 /** `single`: Gradescope's file goes into the folder itself. `gradescope`: it does so even without a score. */

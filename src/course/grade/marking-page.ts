@@ -8,7 +8,7 @@ import { type MarkTotal, markTotals } from './marking-totals.ts';
 const WITHOUT_ANSWER = {
   blank: 'No answer',
   'other version': 'Answered another version of this question, below',
-  unreadable: 'The submission is damaged: ask for it again',
+  unreadable: 'The submission cannot be read',
   'see file': 'Look for the answer in:',
 } as const;
 

@@ -3,7 +3,7 @@ import { byLabel, type WrittenAnswer } from '../written-answers.ts';
 import { answerDocuments } from './answer-documents.ts';
 import type { Student } from './class-files.ts';
 import { type Handout, questionIndex } from './handout-questions.ts';
-import { typedName, unreadableFiles, writtenAnswers } from './student-answers.ts';
+import { personalName, unreadableFiles, writtenAnswers } from './student-answers.ts';
 import { printableText } from './student-text.ts';
 
 export interface SheetRow {
@@ -69,7 +69,7 @@ function otherVersions(answers: readonly StudentAnswer[]): SheetQuestion[] {
 function sheetRow(student: Student, answers: readonly StudentAnswer[], replaced: readonly StudentAnswer[]): SheetRow {
   const isOwn = (answer: StudentAnswer): boolean => answer.student === student;
   const texts = new Set(answers.filter(isOwn).map(({ answer }) => printableText(answer).trimEnd()));
-  const row = { student: student.name, name: typedName(student), answer: [...texts].join('\n\n') };
+  const row = { student: student.name, name: personalName(student), answer: [...texts].join('\n\n') };
   if (texts.size > 0) return { ...row, status: 'answered' };
   if (replaced.some(isOwn)) return { ...row, status: 'other version' };
   if (unreadableFiles(student).length > 0) return { ...row, status: 'unreadable' };

@@ -3,24 +3,24 @@ import { UnreadableFile } from '../../io/user-file.ts';
 import type { WrittenAnswer } from '../written-answers.ts';
 import type { Student } from './class-files.ts';
 import { SOURCE } from './file-names.ts';
-import { printableText } from './student-text.ts';
+import { cannotRead, printableText } from './student-text.ts';
 
 export function writtenAnswers({ files }: Student): WrittenAnswer[] {
   return files.flatMap(({ written }) => written?.answers ?? []);
 }
 
-/** Returns the name that the student typed into the page, or all of them if their downloads differ. */
-export function typedName({ files }: Student): string {
-  const names = files.flatMap(({ written }) => written?.name.replaceAll(/\s+/g, ' ').normalize() || []);
+/** Returns the names that the course platform gives. Otherwise it returns the one typed into the page, or all if the downloads differ. */
+export function personalName({ submitters = [], files }: Student): string {
+  const given = submitters.length > 0 ? submitters : files.map(({ written }) => written?.name ?? '');
+  const names = given.flatMap((name) => name.replaceAll(/\s+/g, ' ').normalize() || []);
   return printableText([...new Set(names)].join(' / '));
 }
 
-/** Returns the damaged files and archives that may have written answers. */
+/** Returns a sentence for each file or archive that may have written answers, but cannot be read. */
 export function unreadableFiles({ files }: Student): string[] {
-  return files
-    .filter(
-      ({ path, content, written }) =>
-        written === null || written?.isIncomplete || (content instanceof UnreadableFile && !SOURCE.test(path)),
-    )
-    .map(({ origin }) => origin);
+  return files.flatMap(({ path, origin, content, written, fault }) => {
+    if (fault) return cannotRead(origin, fault);
+    if (content instanceof UnreadableFile && !SOURCE.test(path)) return cannotRead(origin, content);
+    return written === null || written?.isIncomplete ? `${origin} is damaged; ask for it again.` : [];
+  });
 }

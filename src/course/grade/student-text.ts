@@ -13,6 +13,11 @@ export function studentText(content: Buffer | UnreadableFile): string | Unreadab
   }
 }
 
+/** Returns a sentence with the cause, such as the limit that the file exceeds. */
+export function cannotRead(origin: string, { message, fix }: UnreadableFile): string {
+  return `Cannot read ${origin}: found ${message}${fix ? `; ${fix}` : ''}.`;
+}
+
 /** Replaces control characters, but keeps tabs and line breaks. Drops the direction marks that pasted text often has. */
 export function printableText(text: string): string {
   return text

@@ -5,7 +5,7 @@ import { UnreadableFile } from '../../io/user-file.ts';
 import type { FoundExercise } from '../find.ts';
 import type { Student, StudentFile } from './class-files.ts';
 import { COPY_NUMBER, isNamedFor, isWorkspaceFile, SOURCE } from './file-names.ts';
-import { studentText } from './student-text.ts';
+import { cannotRead, studentText } from './student-text.ts';
 
 export interface Submitted {
   /** Where the main file is, below the folder of the class. */
@@ -135,8 +135,7 @@ function isUnreadable(file: StudentFile): boolean {
 }
 
 function unreadable(file: StudentFile): NotSubmitted {
-  const { message, fix } = decoded(file) as UnreadableFile;
-  return { status: 'unreadable', message: `Cannot read ${file.origin}: found ${message}${fix ? `; ${fix}` : ''}.` };
+  return { status: 'unreadable', message: cannotRead(file.origin, decoded(file) as UnreadableFile) };
 }
 
 function isProgram(file: StudentFile): boolean {

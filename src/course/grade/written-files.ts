@@ -1,8 +1,6 @@
 /** Reads the files that have a student's written answers: that of the course's page, and that of `exercise predict`. */
-import { UnreadableFile } from '../../io/user-file.ts';
 import { answersIn } from '../predict/answers.ts';
 import { labPrediction, stateIn, type Written, type WrittenAnswer, writtenIn } from '../written-answers.ts';
-import { studentText } from './student-text.ts';
 
 /** Course platforms put the student before a file's name, and they and browsers number its copies. */
 const PAGE_STATE = /(?:^|_)page(?: ?\(\d+\)|[- ]\d+)?\.json$/i;
@@ -13,9 +11,7 @@ export function isWrittenFile(name: string): boolean {
 }
 
 /** Returns `null` if the file is damaged. */
-export function readWritten(name: string, content: Buffer | UnreadableFile): Written | null {
-  const text = studentText(content);
-  if (text instanceof UnreadableFile) return null;
+export function readWritten(name: string, text: string): Written | null {
   if (PREDICTIONS.test(name)) return readPredictions(text);
   const state = stateIn(text);
   return state && writtenIn(state);

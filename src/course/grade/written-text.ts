@@ -3,13 +3,14 @@ import { printable } from '../../io/text-width.ts';
 import { byLabel, type Written, type WrittenAnswer } from '../written-answers.ts';
 import type { Student } from './class-files.ts';
 import { type Handout, questionIndex } from './handout-questions.ts';
-import { printableText } from './student-text.ts';
+import { cannotRead, printableText } from './student-text.ts';
 
 const DAMAGED = 'This file is damaged, so its written answers are missing. Ask for it again.';
 
 /** Returns `null` if the student has written nothing. Of several downloads, each has its section. */
 export function writtenText({ name, files }: Student, handouts: readonly Handout[]): string | null {
-  const sections = files.flatMap(({ origin, written }) => {
+  const sections = files.flatMap(({ origin, written, fault }) => {
+    if (fault) return ['', printable(cannotRead(origin, fault))];
     if (written === undefined || (written?.name === '' && written.answers.length === 0)) return [];
     return ['', `From: ${printable(origin)}`, ...(written === null ? [DAMAGED] : linesOf(written, handouts))];
   });
