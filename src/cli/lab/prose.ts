@@ -23,7 +23,8 @@ export function item(output: Output, mark: string, text: string): void {
 
 /** A number stays on one line with its unit, a confidence interval with its label, and a call with its options. */
 function wrapProse(text: string, columns: number): string[] {
-  const joined = printable(text)
+  // A sentence may quote an error whose message has several lines.
+  const joined = printable(text.replaceAll(/[\t\n\r][\t\n\r ]*/g, ' '))
     .replaceAll(/(?<=\d) (?=%|(?:[nµm]?s|[kMG]|bytes)\b)/g, '\u00a0')
     .replaceAll(/(?<=% CI) |(?<=%) (?=CI)/g, '\u00a0')
     .replaceAll(/(?<=\(\{) | (?=\}\))/g, '\u00a0');
