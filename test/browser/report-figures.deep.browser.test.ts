@@ -53,6 +53,12 @@ describeInBrowser('the figures of a report', ({ folder, visit }) => {
     const { record, address } = await reportOf('locks', 'two L3 caches');
     const { messages } = await visit(address, WINDOW, async (page) => {
       expect(await hasColour(await saved(page, 'PNG'))).toBe(true);
+      // The picture has two pixels for each of the screen's, so a chart with fewer would be blurred.
+      const pixelRatio = await page
+        .locator('canvas')
+        .first()
+        .evaluate((canvas: HTMLCanvasElement) => canvas.width / canvas.clientWidth);
+      expect(pixelRatio).toBeCloseTo(2, 1);
 
       const [{ rows, columns }] = record.overview.tables;
       const values = rows.flatMap(({ figures }) => figures.filter((_, at) => columns[at].threads));

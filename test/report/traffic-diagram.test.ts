@@ -7,7 +7,13 @@ import { recordedRun } from '../results/recorded-runs.ts';
 type Lane = TrafficDiagram['lanes'][number];
 
 /** Renders a diagram in which core 1 sends a line to core 0. `marks` are those of core 1. */
-function render(lab: string, subject: string, marks: Partial<Lane> = {}, rest: Partial<TrafficDiagram> = {}): string {
+function render(
+  lab: string,
+  subject: string,
+  marks: Partial<Lane> = {},
+  rest: Partial<TrafficDiagram> = {},
+  mine: string[] = [],
+): string {
   const record = recordedRun(lab);
   const cell = record.cells.find((candidate) => candidate.subject === subject && candidate.threads === 2)!.id;
   const [{ durationNs, ops }] = record.cells.find(({ id }) => id === cell)!.trials;
@@ -28,9 +34,8 @@ function render(lab: string, subject: string, marks: Partial<Lane> = {}, rest: P
     curve: [],
     ...rest,
   };
-  const block = renderTraffic(
-    upgradeRun({ ...record, traffic: { cases: [{ cell, ...counts }], diagrams: [diagram] } }),
-  );
+  const run = upgradeRun({ ...record, traffic: { cases: [{ cell, ...counts }], diagrams: [diagram] } });
+  const block = renderTraffic({ ...run, request: { ...run.request, choice: { ...run.request.choice, mine } } });
   return block === false ? '' : block.text;
 }
 
@@ -38,6 +43,12 @@ test('the chart of transfers by thread count is a figure that carries its data a
   const block = render('locks', 'ticket', {}, { curve: [{ threads: 8, transfers: 12.345, atomicWrites: 1, ns: 50 }] });
   const [, csv] = /<figure[^>]* data-title="Transfers per[^>]* data-csv="([^"]*)"><svg/.exec(block) ?? [];
   expect(csv).toMatch(/^series,threads,.*Transfers per.*\n.*,2,[\d.]+\s+.*,8,12\.345\s+$/);
+});
+
+test('that chart colours the line of the user’s own algorithm', () => {
+  const curve = [{ threads: 8, transfers: 12, atomicWrites: 1, ns: 50 }];
+  expect(render('locks', 'ticket', {}, { curve }, ['ticket'])).toContain('class="curve own"');
+  expect(render('locks', 'ticket', {}, { curve }, ['hemlock'])).toContain('class="curve"');
 });
 
 function laneYs(svg: string): number[] {

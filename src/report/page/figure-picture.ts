@@ -1,4 +1,7 @@
 /** Draws a figure of the page as it appears there, with its title and the page's origin. Runs in the page. */
+import type { Chart as ChartClass } from 'chart.js';
+
+declare const Chart: typeof ChartClass;
 
 const PIXEL_RATIO = 2;
 const MARGIN_PX = 16;
@@ -28,6 +31,7 @@ export async function figurePicture(figure: HTMLElement, title: string): Promise
   context.drawImage(image, 0, top, image.width, image.height);
   // A copy of a canvas is empty, so each chart is drawn from the page's own.
   for (const chart of figure.querySelectorAll('canvas')) {
+    sharpen(chart);
     const { x, y, width, height } = chart.getBoundingClientRect();
     context.drawImage(chart, MARGIN_PX + x - box.x, top + y - box.y, width, height);
   }
@@ -38,6 +42,14 @@ export async function figurePicture(figure: HTMLElement, title: string): Promise
   return new Promise((resolve, reject) =>
     canvas.toBlob((png) => (png ? resolve(png) : reject(new Error('The figure is too large for a picture.')))),
   );
+}
+
+/** A chart has the screen's resolution, which would look blurred in a picture of a higher one. */
+function sharpen(canvas: HTMLCanvasElement): void {
+  const chart = Chart.getChart(canvas);
+  if (!chart || chart.currentDevicePixelRatio >= PIXEL_RATIO) return;
+  chart.options.devicePixelRatio = PIXEL_RATIO;
+  chart.resize();
 }
 
 /** The lab and the machine, without the links that follow them. */

@@ -15,11 +15,13 @@ export function renderTraffic(record: LabResult): Html | false {
   const entries = legend(record, diagrams).map(
     ({ symbol, style, meaning }) => html`<span><span class="${style}">${symbol}</span> ${meaning}</span> `,
   );
+  const { mine = [] } = record.request.choice;
+  const ownCells = record.cells.filter(({ subject }) => mine.includes(subject)).map(({ id }) => id);
   return html`<div class="traffic">
 <p>${scaleText(diagrams[0])}</p>
 <p class="entries">${entries}</p>
 ${diagrams.map((diagram) => renderFigure(record, diagram, diagrams))}
-${renderCurveFigure(diagrams, operation)}
+${renderCurveFigure(diagrams, operation, ownCells)}
 </div>`;
 }
 

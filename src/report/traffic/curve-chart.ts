@@ -16,14 +16,19 @@ interface Point {
 }
 
 interface Curve {
+  readonly cell: string;
   readonly name: string;
   readonly points: readonly Point[];
   readonly end: Point;
 }
 
 /** Returns the chart as a figure of a page, which can be saved with its data, or `false` if no diagram has a curve. */
-export function renderCurveFigure(diagrams: readonly TrafficDiagram[], operation: string): Html | false {
-  const chart = drawCurveChart(diagrams, operation);
+export function renderCurveFigure(
+  diagrams: readonly TrafficDiagram[],
+  operation: string,
+  ownCells: readonly string[],
+): Html | false {
+  const chart = drawCurveChart(diagrams, operation, ownCells);
   const title = titleOf(operation);
   const lines = curvesOf(diagrams).flatMap(({ name, points }) =>
     points.map(({ threads, transfers }) => [name, threads, transfers]),
@@ -39,17 +44,21 @@ function titleOf(operation: string): string {
 function curvesOf(diagrams: readonly TrafficDiagram[]): Curve[] {
   return diagrams
     .filter(({ curve, lanes }) => curve.some(({ threads }) => threads > lanes.length))
-    .map(({ name, curve, lanes, transfers }) => {
+    .map(({ cell, name, curve, lanes, transfers }) => {
       // With few threads, a real unfair lock changes hands far less often than a simulated one.
       const larger = curve.filter(({ threads }) => threads > lanes.length);
       const points = [...larger, { threads: lanes.length, transfers }].sort((a, b) => a.threads - b.threads);
-      return { name, points, end: points[points.length - 1] };
+      return { cell, name, points, end: points[points.length - 1] };
     })
     .sort((a, b) => b.end.transfers - a.end.transfers);
 }
 
-/** Returns `false` if no diagram has a curve. */
-export function drawCurveChart(diagrams: readonly TrafficDiagram[], operation: string): Html | false {
+/** Returns `false` if no diagram has a curve. @param ownCells - the cases of the user's algorithms, whose lines are coloured. */
+export function drawCurveChart(
+  diagrams: readonly TrafficDiagram[],
+  operation: string,
+  ownCells: readonly string[] = [],
+): Html | false {
   const curves = curvesOf(diagrams);
   if (curves.length === 0) return false;
   const all = curves.flatMap(({ points }) => points);
@@ -60,10 +69,10 @@ export function drawCurveChart(diagrams: readonly TrafficDiagram[], operation: s
   const y = (transfers: number): number => Math.round(PLOT.bottom - ((PLOT.bottom - PLOT.top) * transfers) / top);
 
   let labelY = 0;
-  const lines = curves.map(({ name, points, end }) => {
+  const lines = curves.map(({ cell, name, points, end }) => {
     labelY = Math.max(labelY + LABEL_HEIGHT_PX, y(end.transfers) + 4);
     const corners = points.map(({ threads, transfers }) => `${x(threads)} ${y(transfers)}`);
-    return html`<path class="curve" d="M${corners.join('L')}"/><path class="completed" d="${corners.map((corner) => `M${corner}v.1`)}"/>
+    return html`<path class="${ownCells.includes(cell) ? 'curve own' : 'curve'}" d="M${corners.join('L')}"/><path class="completed" d="${corners.map((corner) => `M${corner}v.1`)}"/>
 <text x="${x(end.threads) + 8}" y="${labelY}">${fitWidth(name, MAX_NAME_CHARACTERS)}: ${twoDigits(end.transfers)}</text>`;
   });
   const title = titleOf(operation);
