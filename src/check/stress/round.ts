@@ -22,6 +22,8 @@ export interface Judgement {
   readonly operations: number;
   /** The violation, in one sentence, or null. */
   readonly wrong: string | null;
+  /** Takes the place of `wrong` in shared files, if that quotes a user's error. */
+  readonly publicWrong?: string | undefined;
   /** All recorded operations, if any. */
   readonly history?: History;
   /** Indexes into `history` of the faulty operations. */

@@ -16,11 +16,11 @@ import { NO_CULPRIT } from './stress-print.ts';
 export function* recordViolation(folder: string, { subject, configuration, result }: Violation): Generator<string> {
   const { round, ...drawn } = configuration;
   const path = join(folder, 'stress', `${subject}-${configuration.seed}`);
-  const { wrong, history = [], culprits = [] } = result;
+  const { wrong, publicWrong = wrong, history = [], culprits = [] } = result;
   const text = describe(configuration);
   const record = {
     subject,
-    violation: wrong,
+    violation: publicWrong,
     configuration: { ...drawn, text, scene: { driver: round.driver, says: round.says } },
     // Times in nanoseconds; an operation without a result did not return.
     culprits,
@@ -31,7 +31,7 @@ export function* recordViolation(folder: string, { subject, configuration, resul
   if (history.length === 0) return;
   // The page adds the full stop.
   const reason = [
-    wrong ?? '',
+    publicWrong ?? '',
     ...(culprits.length === 0 ? [`${NO_CULPRIT} The drawing starts with the first operations.`] : []),
   ]
     .join(' ')

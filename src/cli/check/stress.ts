@@ -102,6 +102,9 @@ function resultOf({ tallies, litmus, skipped, violation, seconds, cut }: Stresse
     },
     skipped,
     cut,
-    violation: violation && { subject: violation.subject, sentence: violation.result.wrong },
+    violation: violation && {
+      subject: violation.subject,
+      sentence: violation.result.publicWrong ?? violation.result.wrong,
+    },
   };
 }

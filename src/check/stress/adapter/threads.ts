@@ -2,8 +2,8 @@
 import { MessageChannel, type MessagePort, type Worker } from 'node:worker_threads';
 import type { Prepared } from '../../../user-modules/prepare.ts';
 import { startThread } from '../../../user-modules/start-thread.ts';
-import { thrownText } from '../../../user-modules/thrown.ts';
-import type { Reply, Task } from './worker.ts';
+import { errorReply, type Reply } from './reply.ts';
+import type { Task } from './worker.ts';
 
 interface Thread {
   readonly worker: Worker;
@@ -45,13 +45,13 @@ export class Threads {
     });
     worker.stdout.resume(); // discards it
     const thread: Thread = { worker, port: port1, onReply() {} };
-    const end = (wrong: string): void => {
-      thread.end ??= { wrong };
+    const end = (reply: Reply): void => {
+      thread.end ??= reply;
       thread.onReply(thread.end);
     };
     port1.on('message', (reply) => thread.onReply(reply));
-    worker.on('error', (error) => end(`${name} threw ${thrownText(error)}`));
-    worker.on('exit', (code) => end(`${name} ended with exit code ${code}.`));
+    worker.on('error', (error) => end(errorReply(name, error)));
+    worker.on('exit', (code) => end({ wrong: `${name} ended with exit code ${code}.` }));
     this.#started.set(name, thread);
     return thread;
   }

@@ -7,9 +7,9 @@ import { adapterIn, type CreateOptions, type Methods } from '../../../user-modul
 import { load } from '../../../user-modules/load.ts';
 import { withOpenedObjects } from '../../../user-modules/opener.ts';
 import type { Prepared } from '../../../user-modules/prepare.ts';
-import { thrownText } from '../../../user-modules/thrown.ts';
 import { BURSTS, type Player, Violated } from './bursts.ts';
 import { ARRIVED, busyAt, LAST_MEETING, MAX_BURST, MEETINGS, STOP } from './control.ts';
+import { errorReply, type Reply } from './reply.ts';
 
 export interface Part extends Omit<Player, 'object' | 'random'> {
   readonly shared: unknown;
@@ -18,12 +18,6 @@ export interface Part extends Omit<Player, 'object' | 'random'> {
 }
 
 export type Task = { readonly create: CreateOptions } | { readonly part: Part };
-
-export interface Reply {
-  readonly shared?: unknown;
-  readonly unpinned?: string | null;
-  readonly wrong?: string;
-}
 
 const SPINS = 300;
 
@@ -36,7 +30,7 @@ port.on('message', async (task: Task) => {
     port.postMessage('create' in task ? { shared: adapter.create(task.create) } : await play(task.part));
   } catch (error) {
     const who = 'create' in task ? 'create()' : `Thread ${task.part.options.thread}`;
-    port.postMessage({ wrong: error instanceof Violated ? error.message : `${who} threw ${thrownText(error)}` });
+    port.postMessage(error instanceof Violated ? { wrong: error.message } : errorReply(who, error));
   }
 });
 
