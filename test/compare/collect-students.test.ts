@@ -70,7 +70,32 @@ test.each([
   ['a group of one', 'fri/finn/run mon/anna/run mon/ben/run', 'fri/finn mon/anna mon/ben'],
   ['a group of one file', 'anna ben late/eva', 'anna ben late/eva'],
   ['a folder for each lab', 'anna/1/ID anna/2/ID:locks ben/1/ID ben/2/ID:locks', 'anna ben'],
-  ['files with names of their own', 'anna/mine ben/final ben/more:locks', 'anna ben'],
+  ['files with names of their own', 'anna/mine ben/final ben/more:locks', 'anna/mine ben'],
+  ['one late file beside folders', 'anna/ID ben/ID late/eva', 'anna ben late/eva'],
+  ['a group of one namesake', 'a/anna/ID a/ben/ID b/anna/ID', 'a/anna a/ben b/anna'],
+  ['a folder for each assignment', '1/anna/ID 1/ben/ID 2/anna/ID:locks 2/ben/ID:locks', 'anna ben'],
+  ['further labs, handed in late', 'anna/ID ben/ID late/anna/ID:locks late/cem/ID:locks', 'anna ben late/cem'],
+  [
+    'namesakes with one lab in common',
+    'a/anna/ID a/ben/ID b/anna/ID b/anna/ID:locks b/cem/ID',
+    'a/anna a/ben b/anna b/cem',
+  ],
+  [
+    'two downloads from Moodle, whose numbers differ between assignments',
+    '1/anna_1_assignsubmission_file/ID 1/ben_2_assignsubmission_file/ID 2/anna_3_assignsubmission_file/ID:locks',
+    'anna ben',
+  ],
+  [
+    'Moodle’s default group',
+    'Default_assignsubmission_file/a Default_assignsubmission_file/b Team_1_assignsubmission_file/a',
+    'Default Team',
+  ],
+  ['Canvas with underscores', 'a_b_471_801_x a_b_471_802_y c_d_late_472_803_x', 'a_b c_d'],
+  [
+    'files with the time in their names, as if from Canvas',
+    'anna/run_20260105_120000_x ben/run_20260105_130000_x',
+    'anna/run ben/run',
+  ],
   ['the same subfolder everywhere', 'anna/results/ID ben/results/ID', 'anna ben'],
   ['groups within a year', '2026/mon/anna/ID 2026/mon/ben/ID 2026/tue/cem/ID', 'mon/anna mon/ben tue/cem'],
   ['two runs of one lab under two names', 'anna/first anna/second ben/ID', 'anna/first anna/second ben'],
@@ -95,11 +120,34 @@ test('namesakes in Moodle get their numbers', async () => {
   ]);
 });
 
+test('a later assignment may contain a copy of an earlier run', async () => {
+  const files = ['anna', 'ben'].flatMap((name) => [
+    [`1/${name}/ringbuf.json`, runFile(`${name}-1`)],
+    [`2/${name}/ringbuf.json`, runFile(`${name}-1`)],
+    [`2/${name}/locks.json`, runFile(`${name}-2`, 'locks')],
+  ]);
+  const collected = await collectFolder(folderWith(Object.fromEntries(files)));
+  expect([namesIn(collected), collected.missing]).toEqual([['anna (server)', 'ben (server)'], []]);
+});
+
+test('namesakes with different labs stay apart on different machines, and within one download', async () => {
+  const inGroups = { 'a/anna.json': unlabelledRunFile('1', 'Xeon'), 'a/ben.json': unlabelledRunFile('2', 'Xeon') };
+  const others = { 'b/anna.json': runFile('c', 'locks'), 'b/cem.json': runFile('d', 'locks') };
+  const groups = await collectFolder(folderWith({ ...inGroups, ...others }));
+  expect(namesIn(groups)).toEqual(['a/anna', 'a/ben', 'b/anna (server)', 'b/cem (server)']);
+  const downloads = {
+    '1/ben_11_assignsubmission_file/run.json': runFile('a'),
+    '1/ben_12_assignsubmission_file/run.json': runFile('b', 'locks'),
+    '2/ben_13_assignsubmission_file/run.json': runFile('c', 'counters'),
+  };
+  expect(namesIn(await collectFolder(folderWith(downloads)))).toHaveLength(3);
+});
+
 test('a copy of a run does not split a student', async () => {
   const files = {
     'anna/copy.json': runFile('a'),
     [`anna/ringbuf/${ID}0.json`]: runFile('a'),
-    'ben/run.json': runFile('b'),
+    'ben.json': runFile('b'),
   };
   const collected = await collectFolder(folderWith(files));
   expect([namesIn(collected), collected.missing]).toEqual([['anna (server)', 'ben (server)'], []]);
@@ -129,7 +177,7 @@ test.each([{}, { 'out/collection.html': '<p>', 'out/collection.csv': 'run' }])(
 );
 
 test('a student whose file is a copy is listed', async () => {
-  const files = { 'anna.zip': zipFile(runsAt(['run.json'])), 'ben.json': runFile('b'), 'cem.json': runFile('b') };
+  const files = { 'anna.zip': zipFile(runsAt([`${ID}0.json`])), 'ben.json': runFile('b'), 'cem.json': runFile('b') };
   const collected = await collectFolder(folderWith(files));
   expect(namesIn(collected)).toEqual(['anna (server)', 'ben (server)']);
   expect(collected.missing).toEqual([{ who: 'cem', reasons: ['cem.json: The same run as ben.json.'] }]);
@@ -161,7 +209,7 @@ test.each([
   const files = {
     'anna_1_assignsubmission_file/home.json': unlabelledRunFile('1', model),
     'anna_1_assignsubmission_file/lab.json': unlabelledRunFile('2', 'Xeon'),
-    'ben/lab.json': unlabelledRunFile('3', 'Xeon'),
+    'ben.json': unlabelledRunFile('3', 'Xeon'),
   };
   expect(namesIn(await collectFolder(folderWith(files)))).toEqual(names);
 });

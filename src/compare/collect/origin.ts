@@ -21,12 +21,12 @@ export interface Origin {
 }
 
 const PLATFORMS = [
-  // Moodle, a folder or the start of a file name: Anna Müller_4711_assignsubmission_file
-  /^(.+)_(\d+)_assignsubmission_/,
-  // Canvas: mulleranna_LATE_4711_80123_run.json, and mulleranna_4711_text.html for a text entry
-  /^([^_]+)_(?:LATE_)?(\d{3,})_(?:\d{3,}_|(?:text|link)\.html$)/i,
+  // Moodle, a folder or the start of a file name: Anna Müller_4711_assignsubmission_file. The default group has no number.
+  /^(.+?)(?:_(\d+))?_assignsubmission_/,
   // Canvas with anonymous grading: LATE_anon_Xy3k9_80123_run.json
   /^(?:LATE_)?(anon_([A-Za-z\d]{5}))_(?:\d+_|(?:text|link)\.html$)/,
+  // Canvas: mulleranna_LATE_4711_80123_run.json, and mulleranna_4711_text.html for a text entry. A name may contain _.
+  /^(.+?)_(?:LATE_)?(\d{3,})_(?:\d{3,}_|(?:text|link)\.html$)/i,
 ];
 
 /** The deepest path that all of `paths` are in or equal to. */
@@ -51,8 +51,14 @@ export function originOf(path: string, root: string): Origin {
   const inside = parts.slice(Math.min(withSeparator(root).split(sep).length - 1, parts.length - 1));
   // The root may be one student's folder.
   const candidates = parts.slice(Math.max(0, parts.length - inside.length - 1));
-  const match = candidates.flatMap((part) => PLATFORMS.map((form) => form.exec(part))).find((found) => found !== null);
-  return { path, file: inside.join('/'), student: match ? { name: match[1], id: match[2] } : null };
+  const student = candidates.map(platformStudent).find((found) => found !== null) ?? null;
+  return { path, file: inside.join('/'), student };
+}
+
+/** Returns the student after whom a course platform has named a file or folder. */
+export function platformStudent(name: string): Student | null {
+  const match = PLATFORMS.map((form) => form.exec(name)).find((found) => found !== null);
+  return match ? { name: match[1], id: match[2] ?? '' } : null;
 }
 
 /**

@@ -1,8 +1,7 @@
 /** Finds the students of a class that has a folder, an archive or a file for each. */
-import { basename, dirname } from 'node:path';
-import { chosenParts, type Origin, originOf, REPORTS_FOLDER } from './origin.ts';
-
-const ARCHIVE = /\.(?:zip|tar|t?gz)$/i;
+import { basename } from 'node:path';
+import { type Member, studentsAmong } from './namesakes.ts';
+import { chosenParts, type Origin, originOf, platformStudent, REPORTS_FOLDER } from './origin.ts';
 
 type Parts = readonly string[];
 
@@ -11,6 +10,8 @@ export interface RunFile {
   readonly path: string;
   readonly lab: string;
   readonly runId: string;
+  /** Equal for the runs of one machine. */
+  readonly host: string;
 }
 
 /** What people have named in the path of a file. */
@@ -48,21 +49,40 @@ export function layoutOf(runFiles: readonly RunFile[], root: string): Layout {
   const wrapper = sharedStart(entries.map(({ parts }) => parts));
   const names = nameEntries(entries, wrapper.length);
   const groups = new Set(entries.flatMap(({ parts }) => startsOf(parts).slice(0, -1)));
-  const findStudent = ({ folders, parts }: ChosenPath): string | undefined => {
+  const withinClass = (parts: Parts): string => withoutStart(parts, wrapper).join('/');
+  const findMember = (origin: Origin): Member | undefined => {
+    const { student } = origin;
+    if (student !== null) return { group: withinClass(downloadFolder(origin, labs)), entry: student.name, student };
+    const { folders, parts } = chosenPath(origin, labs);
     const depth = startsOf(parts).findIndex((start) => !groups.has(start)) + 1;
     const entry = depth === 0 ? parts : parts.slice(0, depth);
     // A folder without runs belongs to someone who has handed in nothing usable.
     const isFolder = depth > 0 && depth <= folders.length;
-    return names.get(entry.join('/')) ?? (isFolder ? withoutStart(entry, wrapper).join('/') : undefined);
+    const name = names.get(entry.join('/')) ?? (isFolder ? withinClass(entry) : undefined);
+    if (!name) return undefined;
+    return { group: withinClass(entry.slice(0, -1)), entry: entry[entry.length - 1], student: { name, id: '' } };
   };
+  const identify = studentsAmong(
+    runFiles.flatMap((run, at) => {
+      const member = findMember(origins[at]);
+      return member ? { ...run, member } : [];
+    }),
+  );
   return {
     isOnePerson,
     originOf(path) {
       const origin = originOf(path, root);
-      const name = origin.student === null ? findStudent(chosenPath(origin, labs)) : undefined;
-      return name ? { ...origin, student: { name, id: '' } } : origin;
+      const member = findMember(origin);
+      return member ? { ...origin, student: identify(member) } : origin;
     },
   };
+}
+
+/** Returns the folder or archive in which a course platform has named a file or its folder. */
+function downloadFolder({ file }: Origin, labs: readonly string[]): Parts {
+  const parts = file.split('/');
+  const named = parts.findIndex((part) => platformStudent(part) !== null);
+  return chosenParts(parts.slice(0, Math.max(0, named)), labs);
 }
 
 /** Each entry of a folder is one student, unless it has runs of one lab under two names. Then each of its parts is judged in the same way. */
@@ -83,25 +103,19 @@ function hasLabUnderTwoNames(runs: readonly PlacedRun[]): boolean {
 }
 
 /**
- * Returns the students' names by the paths of their entries. A name continues below its entry while all the student's runs
- * share a part that nobody else has, because the entry may be a group with one student, as in `late/eva`.
+ * Returns the students' names by the paths of their entries. A name is the path that all the student's runs share, because
+ * the entry may be a group with one student, as in `late/eva`. It leaves out what several students have inside their entries.
  */
 function nameEntries(entries: readonly Entry[], wrapperDepth: number): Map<string, string> {
-  const files = entries.filter(({ parts, runs }) => runs.some(({ folders }) => folders.length < parts.length));
-  // A file's own name is taken for a student's only where most students are files, and not if it is packed by itself.
-  const namingParts = ({ path, folders, parts }: PlacedRun): Parts =>
-    2 * files.length > entries.length && !ARCHIVE.test(dirname(path)) ? parts : folders;
-  const owners = Map.groupBy(
-    entries.flatMap(({ runs }) => [...new Set(runs.flatMap(({ parts }) => parts))]),
-    (part) => part,
-  );
+  const innerParts = entries.flatMap(({ parts, runs }) => [
+    ...new Set(runs.flatMap((run) => run.parts.slice(parts.length))),
+  ]);
+  const uses = Map.groupBy(innerParts, (part) => part);
   return new Map(
     entries.map(({ parts, runs }) => {
-      const shared = sharedStart(runs.map(namingParts));
-      const telling = shared
-        .slice(parts.length)
-        .filter((part) => owners.get(part)?.length === 1 && !parts.includes(part));
-      return [parts.join('/'), [...parts.slice(wrapperDepth), ...telling].join('/')];
+      const shared = sharedStart(runs.map((run) => run.parts)).slice(parts.length);
+      const own = shared.filter((part) => uses.get(part)?.length === 1 && !parts.includes(part));
+      return [parts.join('/'), [...parts.slice(wrapperDepth), ...new Set(own)].join('/')];
     }),
   );
 }
