@@ -10,7 +10,7 @@ import { withColumns } from '../results/values/overview-table.ts';
 import { hasMissingValues, MISSING_NOTE, type ShownRow } from '../results/values/shown-table.ts';
 import type { Answer } from './answer.ts';
 import { shownCurves } from './shown-curves.ts';
-import { isFastestOn, shownWorkloads, slideRows } from './slide-rows.ts';
+import { isFastestInPanel, shownWorkloads, slideRows } from './slide-rows.ts';
 import { differenceLegend, markedName, type SpeedRow, type SpeedTable } from './speed-table.ts';
 import { keepNamesWhole } from './unbroken-names.ts';
 import { screenTitle } from './words.ts';
@@ -44,7 +44,7 @@ export function mainSlide(main: SpeedTable, { comparison, opening }: Answer): Se
   const rows = chosen.map((row) => ({
     ...row,
     name: slideName(row, chosen),
-    styles: sides.map((_, side) => ({ isFramed: isFastestOn(side, row, shownWorkloads(opening)) })),
+    styles: sides.map((_, side) => ({ isFramed: isFastestInPanel(side, row, drawn, shownWorkloads(opening)) })),
   }));
   const table = withColumns({ ...main, rows }, [...sides.keys()]);
   const notes = [

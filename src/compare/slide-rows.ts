@@ -1,7 +1,7 @@
 /** Chooses the rows of the main table for a slide, which has less room than the page. */
 
 import type { Opening } from './opening.ts';
-import type { SpeedRow } from './speed-table.ts';
+import { markedName, type SpeedRow } from './speed-table.ts';
 import type { ShownStrategy } from './strategy-table.ts';
 import { answerExample, measuredSides, namedTies } from './strategy-words.ts';
 
@@ -12,13 +12,23 @@ const MAX_PANELS = 6;
 /** Returns the rows that the answer is about, and as many others as fit, in the table's order. */
 export function slideRows<Row extends SpeedRow>(rows: readonly Row[], opening: Opening, sides: number): Row[] {
   const workloads = shownWorkloads(opening);
-  const ranked = rowsOfAnswer(rows, workloads);
+  // Where many strategies tie, the page names none of them, so the fastest matters less than the headline's rows.
+  const withWinner = workloads.filter((own) => own.sharedTies.length === 0 || namedTies(own).length > 0);
+  const [winners, ranked] = [rowsOfAnswer(rows, withWinner), rowsOfAnswer(rows, workloads)];
+  // A group whose rows state their own thread counts needs lines that the other panels leave empty.
+  const uneven = new Set(rows.filter((row) => lineOf(row) !== row.label).map(({ group }) => group));
+  const others = [...ranked, ...rows].sort((a, b) => Number(uneven.has(a.group)) - Number(uneven.has(b.group)));
   // The headline stands on the slide, so its rows choose the panels before the other winners do.
-  const forPanels = [...rowsOfExample(rows, workloads), ...opening.cited, ...ranked, ...rows];
+  const forPanels = [...rowsOfExample(rows, workloads), ...opening.cited, ...others];
   const groups = firstDistinct(forPanels, ({ group }) => group, MAX_PANELS);
-  const inPanels = [...ranked, ...opening.cited, ...rows].filter(({ group }) => groups.has(group));
-  const labels = firstDistinct(inPanels, ({ label }) => label, Math.max(1, Math.floor(MAX_BARS_PER_PANEL / sides)));
-  return rows.filter(({ group, label }) => groups.has(group) && labels.has(label));
+  const inPanels = [...winners, ...opening.cited, ...others].filter(({ group }) => groups.has(group));
+  const lines = firstDistinct(inPanels, lineOf, Math.max(1, Math.floor(MAX_BARS_PER_PANEL / sides)));
+  return rows.filter((row) => groups.has(row.group) && lines.has(lineOf(row)));
+}
+
+/** The panels share a line for each name, with or without its mark. */
+function lineOf(row: SpeedRow): string {
+  return row.name.replace(markedName(row.label, row), () => row.label);
 }
 
 /** Returns the rows that the page names as the best, the most important first. */
@@ -39,12 +49,30 @@ function rowsOfExample(rows: readonly SpeedRow[], workloads: readonly ShownStrat
 }
 
 function rowsNamed(rows: readonly SpeedRow[], workload: ShownStrategy, names: readonly string[]): SpeedRow[] {
-  return names.flatMap((name) => rows.filter((row) => row.label === name && isIn(workload, row)));
+  const sides = measuredSides(workload).map(({ side }) => side);
+  return names.flatMap((name) => {
+    const named = rows.filter((row) => row.label === name && isIn(workload, row));
+    // A small machine's case also stands in the row in which a large machine has more threads.
+    const exact = named.filter((row) => sides.every((side) => isIn(workload, row, [side])));
+    return exact.length > 0 ? exact : named;
+  });
 }
 
 /** Returns whether the page names this row's strategy as the fastest of its workload on a side. */
 export function isFastestOn(side: number, row: SpeedRow, workloads: readonly ShownStrategy[]): boolean {
   return workloads.some((workload) => workload.sides[side]?.fastest.name === row.label && isIn(workload, row, [side]));
+}
+
+/** As `isFastestOn`. The winner of a further table with fewer strategies does not count beside one that it never met. */
+export function isFastestInPanel(
+  side: number,
+  row: SpeedRow,
+  rows: readonly SpeedRow[],
+  workloads: readonly ShownStrategy[],
+): boolean {
+  const winners = rows.filter((other) => other.group === row.group && isFastestOn(side, other, workloads));
+  const complete = workloads.filter((workload) => winners.every((winner) => isIn(workload, winner, [side])));
+  return isFastestOn(side, row, complete);
 }
 
 /** Returns the workloads of the main table. That of several labs has none. */

@@ -155,7 +155,12 @@ function countedText(leftOut: readonly SpeedRow[], pair: readonly number[]): str
   const ofBoth = leftOut.filter(({ runs }) => pair.every((side) => runs[side].length > 0));
   const conditions = new Set(ofBoth.map((row) => unmetCondition(row, pair)));
   if (conditions.has(undefined)) return ' that can be compared';
-  return conditions.size > 0 ? ` that both ran with the same ${listed([...conditions].map(String))}` : ' that both ran';
+  if (conditions.size === 0) return ' that both ran';
+  const equal = listed([...conditions].map(String));
+  // A row is marked and left out if any machine has other code or parameters, even one outside this pair.
+  const mayBeThird = ofBoth.some(({ differs, runs }) => differs !== undefined && runs.length > 2);
+  if (!mayBeThird) return ` that both ran with the same ${equal}`;
+  return ofBoth.length === leftOut.length ? ` that have the same ${equal} on all machines` : ' that can be compared';
 }
 
 function unmetCondition({ differs, runs }: SpeedRow, pair: readonly number[]): string | undefined {

@@ -1,15 +1,16 @@
 /** The headline, the tables, the slide and the CSV file of a comparison agree with each other. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { writeAnswer } from '../../src/cli/results/compare-files.ts';
-import { type Answer, answerFor } from '../../src/compare/answer.ts';
+import { type Answer, answerFor, reconcludedSide } from '../../src/compare/answer.ts';
 import { mainCsv } from '../../src/compare/main-csv.ts';
 import { mainSlide } from '../../src/compare/main-slide.ts';
 import { mainTable } from '../../src/compare/main-table.ts';
-import type { Side } from '../../src/compare/read-sides.ts';
+import { readSides, type Side } from '../../src/compare/read-sides.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';
+import { recordedPath } from '../results/recorded-runs.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { onMachines, shownComparison } from './lab-screens.ts';
 import { series } from './series.ts';
@@ -46,6 +47,38 @@ test('the slide of five machines keeps the exception that its headline names', a
   expect(slide.table.rows.map(({ name }) => name)).toContain(last);
 });
 
+describe('the slide of five machines, one of which is larger and has only a quick run', async () => {
+  const inGallery = ['epyc-kvm-2c/locks.json', 'xeon-kvm-2c/locks.json.gz', 'laptop.simulated/suite.json.gz'];
+  const paths = [
+    ...['epyc/locks', 'xeon/locks'].map(recordedPath),
+    ...inGallery.map((path) => join(import.meta.dirname, '../../reports/gallery', path)),
+  ];
+  const { sides } = await readSides(paths.map((path) => [path, path] as const));
+  const ofLocks = sides.map((side) => ({
+    ...side,
+    runs: side.runs.filter(({ record }) => record.lab.name === 'locks'),
+  }));
+  const { answer, cited } = await shownComparison(await Promise.all(ofLocks.map(reconcludedSide)));
+  const { table, notes } = slideOf(answer);
+
+  test('has at most 27 bars in a panel', () => {
+    expect(5 * new Set(table.rows.map(({ name }) => name)).size).toBeLessThanOrEqual(27);
+  });
+
+  test('has the row with which its headline begins', () => {
+    expect(table.rows).toContainEqual(expect.objectContaining({ label: cited[0].label, group: cited[0].group }));
+  });
+
+  test('has one bold value for a machine in a panel', () => {
+    const bold = table.rows.flatMap(({ group, styles }) =>
+      styles!.flatMap(({ isFramed }, side) => (isFramed ? `${side} ${group}` : [])),
+    );
+    expect(bold.length).toBeGreaterThan(5);
+    expect(bold).toEqual([...new Set(bold)]);
+    expect(notes[0]).not.toContain('guarantee less');
+  });
+});
+
 test('the headline says which rings it counts', async () => {
   const faster = ringRun(25);
   const lacking = { ...faster, cells: faster.cells.filter(({ subject }) => subject !== 'mpmc-mutex') };
@@ -53,6 +86,11 @@ test('the headline says which rings it counts', async () => {
   expect(await leadWith(faster)).toMatch(/with all \d+ rings\.$/);
   expect(await leadWith(lacking)).toMatch(/with all \d+ rings that both ran\.$/);
   expect(await leadWith(withOtherCode(faster, 'mpmc-mutex'))).toMatch(/rings that both ran with the same code\.$/);
+});
+
+test('the headline does not blame two machines for the different code of a third', async () => {
+  const { paragraphs } = await onMachines(ringRun(100), ringRun(25), withOtherCode(ringRun(90), 'mpmc-mutex'));
+  expect(paragraphs[0]).toMatch(/^m1 .* as fast as m0 with all 7 rings that have the same code on all machines\./);
 });
 
 test('a changed benchmark loop is marked on the slide and in the CSV file of two versions', async () => {
