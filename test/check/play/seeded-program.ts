@@ -25,6 +25,6 @@ export function faultsByHand(session: Session): string[] {
   const way = session.shortestFault().firstWay(Number.POSITIVE_INFINITY);
   for (const choice of way?.path ?? []) if (!session.step(choice)) return [];
   // If every schedule hangs, the page says so after the first step.
-  if (session.path.length === 0) session.step(0);
+  if (session.path.length === 0) session.step(session.choices[0]?.choice ?? 0);
   return session.faults.map(({ kind }) => kind);
 }
