@@ -2,8 +2,8 @@
 import { type Html, html } from '../../io/html/html.ts';
 import { twoDigits } from '../../io/quantity.ts';
 import { fitWidth } from '../../io/text-width.ts';
+import { csvLine } from '../../results/format/csv.ts';
 import type { TrafficDiagram } from '../../results/format/schema.ts';
-import { csvData } from '../page/table-csv.ts';
 
 export const CURVE_CHART_PX = { width: 360, height: 170 };
 const PLOT = { left: 30, right: 225, top: 34, bottom: 148 };
@@ -33,8 +33,8 @@ export function renderCurveFigure(
   const lines = curvesOf(diagrams).flatMap(({ name, points }) =>
     points.map(({ threads, transfers }) => [name, threads, transfers]),
   );
-  const csv = csvData(['series', 'threads', title], lines);
-  return chart && html`<figure class="transfer-curves" data-title="${title}"${csv}>${chart}</figure>`;
+  const csv = [['series', 'threads', title], ...lines].map(csvLine).join('');
+  return chart && html`<figure class="transfer-curves" data-title="${title}" data-csv="${csv}">${chart}</figure>`;
 }
 
 function titleOf(operation: string): string {
