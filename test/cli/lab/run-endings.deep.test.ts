@@ -97,7 +97,8 @@ test('rings that throw or lose items do not end the run: exit code 4, the error 
   expect(complete).toBe(true);
   expect(cell('spsc-lamport')).toMatchObject({ checks: { invariantsHeld: true, details: [] } });
   expect(cell('spsc-lamport').trials.length).toBeGreaterThan(0);
-  expect(cell('ring-throws').error).toMatch(/^Thread 0 \(produce\) failed: out of cheese \(\S+:\d+\)$/);
+  expect(cell('ring-throws').error).toMatch(/^Thread 0 \(produce\) failed: Error \(ring-throws\.ts:\d+\)$/);
+  expect(stdout.replaceAll(/\s+/g, ' ')).toContain('out of cheese');
   expect(cell('ring-throws').trials).toEqual([]);
   expect(cell('ring-loses').checks.invariantsHeld).toBe(false);
   expect(cell('ring-loses').checks.details.join()).toMatch(/lost/);
