@@ -54,6 +54,8 @@ describeInBrowser('a comparison in a browser', (pages) => {
       await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
       const shown = ['#machines table', '#cases h2', '#cases h3'].map((part) => page.locator(part).first().isVisible());
       expect(await Promise.all(shown)).toEqual([true, false, false]);
+      const title = page.locator('figure > .caption').first();
+      expect(await title.evaluate((element) => getComputedStyle(element).breakAfter)).toBe('avoid');
     });
   });
 
