@@ -9,6 +9,7 @@ import { NATIVE_SCHEMA_NAME } from '../results/format/native-result.ts';
 import { readResults } from '../results/format/read-result.ts';
 import { InvalidResult, readResultFile, resultText } from '../results/format/result-file.ts';
 import type { AnyRun, LabResult, StoredRun } from '../results/format/schema.ts';
+import { byStart } from './by-start.ts';
 import { handedIn } from './collect/handed-in.ts';
 import { readRun } from './collect/read-run.ts';
 import { hostKey } from './machines.ts';
@@ -53,7 +54,7 @@ export async function readSides(
   for (const [from, path] of named) {
     const all = await readRuns(path, from, problems);
     const runs = distinct(all, problems);
-    runs.sort((a, b) => a.record.startedAt.localeCompare(b.record.startedAt));
+    runs.sort((a, b) => byStart(a.record, b.record));
     const machines = Map.groupBy(runs, ({ record }) => identify(record.machine));
     for (const own of machines.values()) sides.push({ from, runs: own });
   }

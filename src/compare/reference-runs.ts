@@ -5,6 +5,7 @@ import { join, sep } from 'node:path';
 import { PROJECT } from '../io/paths.mjs';
 import type { AnyRun } from '../results/format/schema.ts';
 import { SUITE_FOLDER } from '../results/format/suite-result.ts';
+import { byStart } from './by-start.ts';
 import { readNamed, type Side, type StoredSide } from './read-sides.ts';
 
 const GALLERY = join(PROJECT, 'reports/gallery');
@@ -42,6 +43,6 @@ export function referenceSide(
     const isWhole = own.some(({ record }) => !record.request.choice.subjects);
     return isWhole ? own : (suite.get(lab) ?? own);
   });
-  runs.sort((a, b) => a.record.startedAt.localeCompare(b.record.startedAt));
+  runs.sort((a, b) => byStart(a.record, b.record));
   return runs.length === 0 ? null : { from: name, runs };
 }

@@ -1,5 +1,7 @@
 /** The runs of several files and folders by machine, for exports and trends. */
+
 import type { AnyRun, LabResult } from '../../results/format/schema.ts';
+import { byStart } from '../by-start.ts';
 import { hostKey } from '../machines.ts';
 import { readSides, type Side, type SidesRead } from '../read-sides.ts';
 
@@ -12,7 +14,7 @@ import { readSides, type Side, type SidesRead } from '../read-sides.ts';
 export async function readHistory(named: Parameters<typeof readSides>[0], isSameMachine: boolean): Promise<SidesRead> {
   const { sides, problems } = await readSides(named);
   const runs = [...new Map(sides.flatMap(({ runs }) => runs).map((run) => [run.record.runId, run])).values()];
-  runs.sort((a, b) => a.record.startedAt.localeCompare(b.record.startedAt));
+  runs.sort((a, b) => byStart(a.record, b.record));
   const machines = Map.groupBy(runs, ({ record }) => (isSameMachine ? '' : hostKey(record.machine)));
   const from = named.map(([typed]) => typed).join(', ');
   return { sides: [...machines.values()].map((own) => ({ from, runs: own })), problems };

@@ -1,7 +1,9 @@
 /** How the times of a machine's runs develop. */
+
 import { shortDuration } from '../../io/quantity.ts';
 import type { AnyRun, LabResult } from '../../results/format/schema.ts';
 import { differInDistance, reportedRoundTrips } from '../../results/values/trials-at-distance.ts';
+import { byStart } from '../by-start.ts';
 import { rankedFigure } from '../case-text.ts';
 import { keyOf } from '../cases.ts';
 import { sidesAtCommonDistance } from '../common-distance.ts';
@@ -45,7 +47,7 @@ export function trendOf(machines: readonly Side<AnyRun>[]): Trend {
         machine,
       })),
     )
-    .sort((a, b) => a.runs[0].record.startedAt.localeCompare(b.runs[0].record.startedAt));
+    .sort((a, b) => byStart(a.runs[0].record, b.runs[0].record));
   const points = steps.flatMap(({ machine, runs }, step) =>
     [...Map.groupBy(runs, ({ record }) => record.lab.name)].map(([lab, own]) => ({
       name: machines.length > 1 ? `${lab} on ${names[machine]}` : lab,

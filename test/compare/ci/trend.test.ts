@@ -43,6 +43,12 @@ test.each([
   expect(trendTable(trendWith(costsNs, changes)).rows[0].at(-1)).toBe(expected);
 });
 
+test('runs are in the order of their times, whatever offsets these are written with', () => {
+  const times = ['2026-12-01T13:00:00.000Z', '2026-12-01T17:30:00.000+05:30'];
+  const records = trendWith([100, 100]).steps.map((record, at) => ({ ...record, startedAt: times[at] }));
+  expect(trendOf([sideOf(records)]).steps.map(({ startedAt }) => startedAt)).toEqual(times.toReversed());
+});
+
 test('the work for a trend’s page grows linearly with its runs', () => {
   const readsFor = (count: number): number => {
     const { steps, labs } = trendWith([100]);
