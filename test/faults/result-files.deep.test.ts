@@ -22,6 +22,17 @@ import { smallRecord } from './fixtures/small-record.ts';
 const record = smallRecord();
 const text = JSON.stringify(record);
 const bytes = Buffer.from(text);
+/** Reading a file of an earlier format gives each failed case a reason that may be shared. */
+const upgraded = {
+  ...record,
+  cells: record.cells.map((cell) => (cell.error ? { ...cell, publicError: expect.any(String) } : cell)),
+};
+/** `report` prints why a case of such a file failed, so its other messages are tested without that case. */
+const textWithoutFailure = JSON.stringify({
+  ...record,
+  cells: record.cells.slice(0, 1),
+  sections: [{ ...record.sections[0], cells: [record.cells[0].id] }],
+});
 
 /** One sentence, on one line. */
 const SENTENCE = /^Expected [^\n]*[.;:!?][^\n]*\.$/;
@@ -66,7 +77,7 @@ describe('a text', () => {
 
   test('that names a key twice has the last of the two, as all JSON in JavaScript', () => {
     const twice = text.replace('"complete":true', '"complete":false,"complete":true');
-    expect(readResult(twice)).toEqual(record);
+    expect(readResult(twice)).toEqual(upgraded);
   });
 
   test('with __proto__ among its keys changes no object but its own, and that one loses the key', () => {
@@ -74,7 +85,7 @@ describe('a text', () => {
       .replace('"complete":true', '"complete":true,"__proto__":{"headline":"forged","forged":true}')
       .replace('"hypervisor":"kvm"', '"hypervisor":"kvm","__proto__":{"forged":true}');
     const read = readResult(forged) as AnyRun & { forged?: unknown };
-    expect(read).toEqual(record);
+    expect(read).toEqual(upgraded);
     expect([read.forged, read.warnings[0].evidence.forged, ({} as { forged?: unknown }).forged]).toEqual(
       Array(3).fill(undefined),
     );
@@ -83,7 +94,7 @@ describe('a text', () => {
 
 test('a result is read as editors and shells save it', () => {
   for (const content of [Buffer.from(`\ufeff${text}`), Buffer.from(`\ufeff${text}`, 'utf16le'), gzipSync(text)])
-    expect(readResult(content)).toEqual(record);
+    expect(readResult(content)).toEqual(upgraded);
 });
 
 test('only a text that ends early is called cut off', () => {
@@ -288,8 +299,8 @@ describe.skipIf(!isPosix)('npm run report', () => {
   });
 
   test('renders every file that it can, and names each of the others with its reason', () => {
-    const folder = temporaryFolder({ 'bad.json': '{', 'good.json': text, 'label.json': '' });
-    writeFileSync(join(folder, 'packed.json.gz'), gzipSync(text));
+    const folder = temporaryFolder({ 'bad.json': '{', 'good.json': textWithoutFailure, 'label.json': '' });
+    writeFileSync(join(folder, 'packed.json.gz'), gzipSync(textWithoutFailure));
     writeFileSync(join(folder, 'label.json'), text.replace('"complete"', '"\xfc":0,"complete"'), 'latin1');
     const paths = ['bad.json', 'good.json', 'none.json', 'label.json', 'packed.json.gz'].map((name) =>
       join(folder, name),
@@ -317,7 +328,7 @@ describe.skipIf(!isPosix)('npm run report', () => {
   test.skipIf(process.platform !== 'linux')(
     `with an output that is full says so in a sentence and exits with 2; the page is whole${process.platform === 'linux' ? '' : ' (skipped: there is no /dev/full here)'}`,
     () => {
-      const FILE = join(temporaryFolder({ 'run.json': text }), 'run.json');
+      const FILE = join(temporaryFolder({ 'run.json': textWithoutFailure }), 'run.json');
       const { status, stderr } = run(`${REPORT} "$FILE" > /dev/full`, { FILE });
       expect(stderr).toMatch(/^.*standard output.*ENOSPC.*\n$/);
       expect(status).toBe(2);
@@ -328,7 +339,7 @@ describe.skipIf(!isPosix)('npm run report', () => {
   );
 
   test('whose reader goes away writes the page and no complaint', () => {
-    const folder = temporaryFolder({ 'run.json': text });
+    const folder = temporaryFolder({ 'run.json': textWithoutFailure });
     const { stderr } = run(`${REPORT} "$FILE" | true`, { FILE: join(folder, 'run.json') });
     expect(stderr).toBe('');
     expect(readFileSync(join(folder, 'run.html'), 'utf8')).toMatch(/<\/html>\n<!-- crosscore sha256:\w+ -->\n$/);
