@@ -42,6 +42,8 @@ const PINNING: TableSpec = {
 const PLACES: TableSpec = {
   id: 'pinned-pair',
   name: 'Pinned pair',
+  // The locks' columns and a quick run have no other backend.
+  prefersWasm: true,
   bars: 'none',
   rows: [
     { name: 'two cores', ...at('apart') },

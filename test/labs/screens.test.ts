@@ -38,7 +38,7 @@ const DECISIONS: Readonly<Record<string, RegExp>> = {
   locks: /M\/s with futex, but only \S+ k\/s with mcs-park.* must wake the next thread.* use mutex\(\)/,
   numa: /one NUMA node/,
   pinning:
-    /Pinning gives no clear speedup or slowdown for a round trip .* CI .* µs with both threads pinned on one CPU, but 370 ns/,
+    /Pinning gives no clear speedup or slowdown for a round trip .* CI .* µs with both threads pinned on one CPU, but \d+ ns/,
   replication: /Raft on 4 threads that share 2 CPUs/,
   ringbuf:
     /spsc-lamport .* spsc-padded .* spsc-cached .* backs off for .* as fast as the textbook ring.* 37x.* use ring\(\)/,

@@ -1,11 +1,14 @@
 /** The labs on fences, batching, pinning and waiting answer their questions, and tables compare like with like. */
 import { describe, expect, test } from 'vitest';
+import { Findings } from '../../src/lab/conclude/findings.ts';
+import { napNote } from '../../src/lab/conclude/overview-scheduling.ts';
 import { sectionCaption } from '../../src/report/page/measurements.ts';
 import { scoreboardOf } from '../../src/report/scoreboard/scoreboard.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { screenFindings } from '../../src/results/text/finding-text.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
+import { subjects } from './invented-runs.ts';
 import { inventedScreen } from './invented-screens.ts';
 import { concludedAgain } from './outcomes.ts';
 
@@ -76,8 +79,11 @@ test.for([
 
 test('a table with both backends gives the spin before a nap for each', () => {
   const withPauses = (record: LabResult): LabResult => ({ ...record, pauseNs: { js: 30, wasm: 100 } });
-  const { tables } = inventedScreen('pinning', { shape: {}, sections: ['round-trip', 'lock'] }, () => 1000, withPauses);
-  expect(tables.flatMap(({ notes }) => notes).join()).toContain('90 µs in JavaScript and 300 µs in WebAssembly');
+  const { record } = inventedScreen('pinning', { shape: {}, sections: ['round-trip', 'lock'] }, () => 1000, withPauses);
+  const found = new Findings(record, subjects);
+  const rows = [...found.rows('round-trip', 'js'), ...found.rows('lock', 'wasm')];
+  const entries = rows.map((row) => ({ row, than: undefined, part: {}, figure: undefined }));
+  expect(napNote(found, entries)).toContain('90 µs in JavaScript and 300 µs in WebAssembly');
 });
 
 test('a table names the naps that a spinner took although it had a CPU', () => {
