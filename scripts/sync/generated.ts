@@ -22,7 +22,7 @@ import { lessonFiles } from './lessons/lessons.ts';
 import { renderLockCosts, renderLockCostsExcerpt } from './lock-costs.ts';
 import { lockCurvePicture } from './lock-curve.ts';
 import { renderMachineComparison } from './machine-comparison.ts';
-import { medianRun, readHeadlineRuns } from './median-run.ts';
+import { readHeadlineRuns } from './median-run.ts';
 import { renderModelErrors } from './model-errors.ts';
 import { protocolBlocks } from './protocol-tables.ts';
 import { renderResults } from './results-page.ts';
@@ -42,10 +42,9 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
   const registry = await discover();
   const { subjects } = registry;
   const labs = await findLabs();
-  const recorded = await readGallery();
-  const ringRuns = await readHeadlineRuns(recorded);
-  const headline = medianRun(ringRuns);
-  const gallery = recorded.map((run) => (ringRuns.includes(run) ? headline : run));
+  const gallery = await readGallery();
+  const ringRuns = await readHeadlineRuns(gallery);
+  const [headline] = ringRuns;
   const native = readNative();
   const titles = new Map([...labs.values()].map(({ name, title }) => [name, title]));
   const manifest = await read('package.json');
@@ -74,7 +73,7 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
     whole('docs/images/lock-curve.svg', await lockCurvePicture()),
     ...pictures.map(([name, text]) => whole(`docs/images/${name}`, text)),
     ...(await lessonFiles(gallery)).map(([path, text]) => whole(`labs/lessons/${path}`, text)),
-    ...(await handoutFiles(registry)).map(([path, text]) => whole(path, text)),
+    ...(await handoutFiles()).map(([path, text]) => whole(path, text)),
     whole('package.json', withLabScripts(manifest, [...labs.keys(), FUNCTION_LAB.name].sort())),
     whole('src/library/compiled.ts', await renderCompiled(subjects)),
   ]);

@@ -1,4 +1,4 @@
-/** The gallery has several runs of the ring lab. The README, the manual and their pictures all show the median one. */
+/** The reference machine has several runs of the ring lab. The median one has the lab's name, and the docs show it. */
 import { isDeepStrictEqual } from 'node:util';
 import { type GalleryRecord, readRepeats } from '../../src/cli/lab/gallery.ts';
 import { UsageError } from '../../src/cli/terminal/failure.ts';
@@ -12,7 +12,7 @@ const HEADLINE_CASES: readonly string[] = [
   'ringbuf/ring.throughput/spsc-lamport/wasm/2/cores',
 ];
 
-/** @throws UsageError if the gallery has no run of the README's lab. */
+/** The median run comes first. @throws UsageError if the gallery has no run of the README's lab. */
 export function readHeadlineRuns(gallery: readonly GalleryRecord[]): Promise<GalleryRecord[]> {
   const found = gallery.find(({ record }) => record.lab.name === HEADLINE_LAB);
   if (found === undefined) throw new UsageError(`The gallery has no run of ${HEADLINE_LAB}: record one.`);

@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Browser, chromium, type Page } from 'playwright-core';
-import { readGallery } from '../../src/cli/lab/gallery.ts';
+import { readLabRun } from '../../src/cli/lab/gallery.ts';
 import { UsageError } from '../../src/cli/terminal/failure.ts';
 import { LAUNCHER } from '../../src/cli/terminal/launcher.ts';
 import { readNamed } from '../../src/compare/read-sides.ts';
@@ -14,7 +14,6 @@ import { PROJECT } from '../../src/kernel/registry.ts';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
 import { renderPage } from '../../src/report/page/page.ts';
 import { COMPARE_ARGUMENTS } from './machine-comparison.ts';
-import { medianRun, readHeadlineRuns } from './median-run.ts';
 
 const VIEWPORT = { width: 1280, height: 1000 };
 const PAGE_URL = 'https://crosscore.invalid/';
@@ -32,13 +31,9 @@ interface Screenshot {
 }
 
 export const SCREENSHOTS: readonly Screenshot[] = [
-  { name: 'report', page: ringReport, parts: ['h1', '#traffic'] },
-  { name: 'cache-lines', page: ringReport, parts: ['#traffic'] },
-  {
-    name: 'locks',
-    page: () => reportOf('reports/gallery/xeon-kvm-2c/locks.json.gz', 'locks'),
-    parts: ['.board'],
-  },
+  { name: 'report', page: () => referenceReport('ringbuf'), parts: ['h1', '#traffic'] },
+  { name: 'cache-lines', page: () => referenceReport('ringbuf'), parts: ['#traffic'] },
+  { name: 'locks', page: () => referenceReport('locks'), parts: ['.board'] },
   {
     name: 'comparison',
     page: () => pageOfCommand((out) => ['compare', '--out', out, ...COMPARE_ARGUMENTS]),
@@ -128,8 +123,8 @@ async function failFirstExercise(page: Page): Promise<void> {
   await page.locator('.bench svg').first().waitFor();
 }
 
-async function ringReport(): Promise<string> {
-  return reportOf(medianRun(await readHeadlineRuns(await readGallery())).path, 'ringbuf');
+async function referenceReport(lab: string): Promise<string> {
+  return renderPage(await readLabRun(lab, 'real'), { fileName: `${lab}.json.gz`, sha256: '' });
 }
 
 async function reportOf(path: string, lab: string): Promise<string> {

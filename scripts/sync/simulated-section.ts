@@ -1,6 +1,7 @@
 /** The section of docs/results.md about simulated machines: what distance costs, and links to the other runs. */
 
 import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
+import { counted } from '../../src/io/counted.ts';
 import { markdownTable } from '../../src/io/markdown-table.ts';
 import { MODEL_MARGIN } from '../../src/results/caveats/model-error.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
@@ -16,21 +17,25 @@ const ACCURACY = `A ratio below ${MODEL_MARGIN.distance}x is within the model's 
 
 /** @param titles - of the labs, by name. */
 export function renderSimulated(simulated: readonly GalleryRecord[], titles: ReadonlyMap<string, string>): string {
-  const machines = new Set(simulated.map(({ record }) => machineSentence(record.machine)));
   const shown = simulated.filter(({ record }) => record.lab.name === SHOWN_LAB);
-  const links = simulated.map(({ path, record: { lab, command } }) => [
+  const links = simulated.map(({ path, record: { lab, command, machine } }) => [
     titles.get(lab.name) ?? lab.name,
+    machineText(machine),
     `[\`${command}\`](../${path})`,
   ]);
   return [
     '## Simulated machines',
-    [MEANING, ...machines].join(' '),
-    ...shown.flatMap(({ record }) => [renderFirstTable(record), ACCURACY]),
+    MEANING,
+    ...shown.flatMap(({ record }) => [
+      `This table is for a machine with ${machineText(record.machine)}:`,
+      renderFirstTable(record),
+      ACCURACY,
+    ]),
     '`npm run report -- FILE` draws the tables and scaling curves of each run:',
-    markdownTable(['simulated lab', 'command and result file'], links),
+    markdownTable(['simulated lab', 'machine', 'command and result file'], links),
   ].join('\n\n');
 }
 
-function machineSentence({ topology: { packages, cores, cpus } }: LabResult['machine']): string {
-  return `These runs simulate a machine with ${packages} sockets, ${cores} cores and ${cpus} CPUs.`;
+function machineText({ topology: { packages, cores, cpus } }: LabResult['machine']): string {
+  return `${counted(packages ?? 1, 'socket')}, ${cores} cores and ${cpus} CPUs`;
 }

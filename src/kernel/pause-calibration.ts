@@ -3,7 +3,7 @@
  * and spin limits count pauses, so with a fixed number of loads a lab would measure other delays on each machine.
  */
 
-/** What the fixed number of loads takes on the reference machine. */
+/** What the fixed number of loads takes on the gallery's Xeon. */
 export const CALIBRATED_PAUSE_NS = 116;
 
 /** What a kernel exports if it was built with `calibratesPause`, and pauses. */

@@ -1,6 +1,6 @@
 /** What a lab's handout says after each round of questions. */
 import { readFileSync } from 'node:fs';
-import { answerIndex, isNumeric } from '../../scripts/sync/answer-keys.ts';
+import { answerIndex } from '../../scripts/sync/answer-keys.ts';
 import { type AskedRound, questionsOf } from '../../src/course/predict/find.ts';
 
 export interface HandoutRound extends AskedRound {
@@ -8,10 +8,8 @@ export interface HandoutRound extends AskedRound {
   readonly look: readonly string[];
   /** The later sentences, up to the next round's **Look**, that name a table, a chart or a map. */
   readonly mentions: readonly string[];
-  /** For each of `asked`, what *Why* has in bold; empty if nothing. Of a range, this is the lower end. */
+  /** For each of `asked`, what *Why* has in bold; empty if nothing. */
   readonly answers: readonly string[];
-  /** The same, with the upper end of a range. */
-  readonly upperAnswers: readonly string[];
 }
 
 export async function handoutRounds(lab: string): Promise<HandoutRound[]> {
@@ -19,19 +17,16 @@ export async function handoutRounds(lab: string): Promise<HandoutRound[]> {
   const [, ...rests] = readFileSync(handout, 'utf8').replaceAll('\r\n', '\n').split('**Look**');
   return rounds.map((round, at) => {
     const [look, ...why] = rests[at].split('</details>')[0].split('\n\n');
-    const ends = round.asked.map(({ question, prediction }, nth) => {
+    const answers = round.asked.map(({ question }, nth) => {
       const position = round.asked.slice(0, nth).filter((one) => one.question.number === question.number).length;
       const parts = round.asked
         .filter((one) => one.question.number === question.number)
         .map((one) => one.prediction.part);
-      const key = answerIn(why.join('\n'), question.number, parts, position);
-      return isNumeric(prediction) ? key.split(' to ') : [key];
+      return answerIn(why.join('\n'), question.number, parts, position);
     });
-    const answers = ends.map(([low]) => low);
-    const upperAnswers = ends.map(([low, high = low]) => high);
     const later = rests[at].split('\n\n').slice(1).flatMap(sentencesOf);
     const mentions = later.filter((sentence) => /\b(?:table|chart|map)s?,? \*[A-Z]/.test(sentence));
-    return { ...round, look: sentencesOf(look), mentions, answers, upperAnswers };
+    return { ...round, look: sentencesOf(look), mentions, answers };
   });
 }
 

@@ -60,13 +60,12 @@ export const CHARTS: Readonly<Record<string, CostChart>> = {
     rows: [
       ['1 thread: 0.2 µs locked, 1 µs not', 'lock.contended/mutex()/js/1/cores/insideNs=200,outsideNs=1000,threads=1'],
       ['2 threads: 0.2 µs locked, 1 µs not', 'lock.contended/mutex()/js/2/cores/insideNs=200,outsideNs=1000'],
-      ['2 threads: 0.1 µs locked, 1 µs not', 'lock.contended/mutex()/js/2/cores/insideNs=100,outsideNs=1000'],
-      ['2 threads: 1 µs locked, 0.1 µs not', 'lock.contended/mutex()/js/2/cores/insideNs=1000,outsideNs=100'],
+      ['1 thread: only lock and unlock', 'lock.contended/mutex()/js/1/cores/threads=1'],
+      ['2 threads: only lock and unlock', 'lock.contended/mutex()/js/2/cores'],
     ],
     claims: [
-      [0, 1, 1.1],
-      [1, 0, 0.55],
-      [3, 2, 1.3],
+      [0, 1, 1.4],
+      [3, 2, 1.1],
     ],
   },
   '4-costs': {
@@ -104,13 +103,11 @@ export const CHARTS: Readonly<Record<string, CostChart>> = {
       ['load, shared', 'operation.line-state/load/wasm/2/same-l3/state=1'],
       ['load, modified by another core', 'operation.line-state/load/wasm/2/same-l3'],
       ['atomic add, only copy', 'operation.line-state/add/wasm/2/same-l3/state=0'],
-      ['atomic add, shared', 'operation.line-state/add/wasm/2/same-l3/state=1'],
-      ['plain increment, shared', 'operation.line-state/plain-increment/wasm/2/same-l3/state=1'],
+      ['atomic add, modified by another core', 'operation.line-state/add/wasm/2/same-l3'],
     ],
     claims: [
       [1, 0, 3],
       [3, 2, 3],
-      [3, 4, 2],
     ],
   },
   '7-batches': {

@@ -1,22 +1,20 @@
 /** Selects the runs that the course's page shows for a lab. */
 import { join } from 'node:path';
 import { figureReferences, type RecordedRuns } from '../../course/browser/write/recorded-figures.ts';
-import { namedSections, questionsOf } from '../../course/predict/find.ts';
+import { questionsOf } from '../../course/predict/find.ts';
 import { resultsAfter } from '../../course/predict/results.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { readText } from '../../io/user-file.ts';
 import { shareable } from '../../report/page/shareable.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { hasLabRun, readLabRun, withSections } from '../lab/gallery.ts';
+import { hasLabRun, readLabRun } from '../lab/gallery.ts';
 import { fromCaller, REPORTS } from '../terminal/caller-folder.ts';
 import { UsageError } from '../terminal/failure.ts';
 
 export async function recordedRuns(lab: string): Promise<RecordedRuns> {
-  const questions = await questionsOf(lab);
-  const references = figureReferences(readText(questions.handout));
-  const shown = references.flatMap(({ section, isSimulated }) => (isSimulated ? [] : (section ?? [])));
-  const real = await withSections(await runOf(lab, 'real'), [...namedSections(questions), ...shown]);
+  const references = figureReferences(readText((await questionsOf(lab)).handout));
+  const real = await runOf(lab, 'real');
   const needsSimulation = references.some(({ isSimulated }) => isSimulated);
   return { real, simulated: needsSimulation ? await runOf(lab, 'simulated') : null };
 }

@@ -50,9 +50,3 @@ async function retiredQuestions(path: string): Promise<Asked[]> {
   const retired = existsSync(path) ? await importLabFile<readonly RetiredQuestion[]>(path) : [];
   return retired.flatMap(({ predictions, ...question }) => predictions.map((prediction) => ({ question, prediction })));
 }
-
-/** Returns the ids of the sections from which the answers are taken, as far as the predictions name them. */
-export function namedSections({ rounds }: LabQuestions): string[] {
-  const predictions = rounds.flatMap(({ asked }) => asked.map(({ prediction }) => prediction));
-  return predictions.flatMap((own) => ('of' in own && typeof own.of !== 'function' ? (own.of.rows.section ?? []) : []));
-}

@@ -10,7 +10,7 @@ import type { FunctionScenario } from './registry.ts';
 const PASS_SHARE = 1 / 250;
 const MAX_PASS_MS = 2000;
 
-/** Rough costs on the reference machine: a message with its reply, and the CPU time of starting a thread. */
+/** Rough costs on the gallery's Xeon: a message with its reply, and the CPU time of starting a thread. */
 const MESSAGE_MS = 0.02;
 const THREAD_START_MS = 100;
 

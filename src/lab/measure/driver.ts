@@ -11,7 +11,7 @@ export interface DrivenScenario extends FoundScenario {
 export interface Driver {
   /** Its times are those of a simulated network. */
   readonly isSimulation?: true;
-  /** About how long `trial` takes. @param slowdown - of this machine against the reference machine. */
+  /** About how long `trial` takes. @param slowdown - of this machine against the gallery's Xeon. */
   expectedMs(durationMs: number, slowdown: number): number;
   /** One trial of at least that duration, with its own start and warm-up. Nothing may run on afterwards. */
   trial(setup: CellSetup, durationMs: number, seed: number): Promise<DrivenTrial>;

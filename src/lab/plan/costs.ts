@@ -6,7 +6,7 @@ import { isObject } from '../subject-predicates.ts';
 import { MAX_GROUPED_MIB, type Settings, STOP_MS, sleptMs, slicesOf, stopsOf, type Timed } from './settings.ts';
 import { type Pace, warmupMs, warmupPlan } from './warm-up-plan.ts';
 
-/** What a case costs in each block besides its trials. This and the next ones: measured on two virtual CPUs, the reference machine. */
+/** What a case costs in each block besides its trials. This and the next ones: measured on the two virtual CPUs of the gallery's Xeon. */
 const TURN_MS = 10;
 /** CPU time for starting a worker, for an instance of an algorithm, and for one of the library; the threads share the CPUs for it. */
 const FRESH_THREAD_MS = 45;
@@ -46,7 +46,7 @@ export interface Costs {
   readonly lifetime: 'short' | 'medium' | 'long' | null;
 }
 
-/** About how long the planned blocks of a run take on the reference machine, given so many CPUs. */
+/** About how long the planned blocks of a run take on the gallery's Xeon, given so many CPUs. */
 export function expectedS(settings: Settings, cells: Timed, cpus: number): number {
   return RUN_S + sum(cells.map((cell) => caseMs(settings, costsOf(settings, cell, cpus)))) / 1000;
 }
@@ -70,7 +70,7 @@ export function turnsPerBlock({ extraBlocks = 0 }: Settings, { hasExtraBlocks }:
   return hasExtraBlocks ? 1 + extraBlocks : 1;
 }
 
-/** What is known about the machine and a case. By default, the case has short calls and runs on the reference machine. */
+/** What is known about the machine and a case. By default, the case has short calls and runs on the gallery's Xeon. */
 export interface Evidence {
   /** How many times as long everything but the trials takes. */
   readonly slowdown?: number | undefined;

@@ -24,7 +24,7 @@ export function durationS({ cells, cpus }: Pick<Plan, 'cells' | 'cpus'>, setting
 
 let measured: Promise<number> | undefined;
 
-/** How many times as long as on the reference machine workers take to start. Measured once, in about 0.1 s. */
+/** How many times as long as on the gallery's Xeon workers take to start. Measured once, in about 0.1 s. */
 export function measureSlowdown(): Promise<number> {
   measured ??= (async () => {
     const times: number[] = [];

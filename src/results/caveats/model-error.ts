@@ -16,7 +16,7 @@ export interface ModelError {
   readonly furthest: { readonly subject: string; readonly simulated: number; readonly measured: number };
 }
 
-/** From `machines --check` on the gallery's reference machine, per operation. docs/reference/simulated.md shows them. */
+/** From `machines --check` on the gallery's Xeon, per operation. docs/reference/simulated.md shows them. */
 export const MODEL_ERRORS = {
   timeNs: { factor: 1.51, cases: 116, closeCases: 78, furthest: { subject: 'plain', simulated: 58, measured: 2.1 } },
   handoffs: {

@@ -46,11 +46,11 @@ test.for(labsWithQuestions())('the questions of %s ask for what its handout asks
   }
 });
 
-test.for(labsWithQuestions())('each model answer of %s names the machine that was measured', async (lab) => {
+test.for(labsWithQuestions())('each model answer of %s says where its figures are from', async (lab) => {
   const { questions } = await labHandout(lab);
-  // The open questions, whose labels name their section, have no model answers.
+  // The answers to open questions, whose labels name their section, have no measured values.
   const keyed = questions.filter(({ label }) => !label.startsWith('Explain ('));
-  const unnamed = keyed.filter(({ modelAnswer }) => !/\n.*Xeon.*$/.test(modelAnswer));
+  const unnamed = keyed.filter(({ modelAnswer }) => !/\n.*reference machine.*$/.test(modelAnswer));
   expect(unnamed.map(({ heading }) => heading)).toEqual([]);
 });
 
