@@ -156,7 +156,7 @@ describeInBrowser('charts in a browser', (pages) => {
       expect(await press(page, 'Escape')).toBe('');
       expect(await picture(page)).toBe(blank);
       await page.keyboard.press('Tab');
-      expect(await page.locator('main section :focus').count()).toBe(1);
+      expect(await page.locator('figure .save :focus').count()).toBe(1);
     });
   });
 

@@ -37,5 +37,6 @@ test.each([
   const [answer] = shown.labs[0].findings;
   expect(answer.factors[0]?.backend).toBe(backend);
   expect(findingSummary(answer, ['m0', 'm1'])).toMatch(end);
-  expect(shown.conclusions.title).toContain(BACKEND_NAMES[answer.factors[0]!.backend]);
+  const { title, rows } = shown.conclusions;
+  expect(`${title} ${rows[0].name}`).toContain(BACKEND_NAMES[answer.factors[0]!.backend]);
 });

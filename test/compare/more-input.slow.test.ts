@@ -16,7 +16,8 @@ async function answersOf(...sides: Side[]) {
   const [{ workloads, findings, shaded }] = (await answerFor(sides)).opening.labs;
   const shared = workloads.filter(({ sides: [first, second] }) => first && second);
   // A workload's name gives its size only while that is the same on all machines.
-  const unsized = (name: string) => name.replace(/^\d+ threads on \d+ CPUs$/, 'oversubscription');
+  const unsized = (name: string) =>
+    name.replace(/^\d+ threads on \d+ CPUs$/, 'oversubscription').replace(/^200 ns inside, .*/, 'mostly think time');
   const namesOf = (...verdicts: string[]) =>
     shared.flatMap((own) => (verdicts.includes(own.verdict) ? unsized(own.workload) : []));
   return {

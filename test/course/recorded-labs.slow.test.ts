@@ -18,7 +18,7 @@ test.for(labsWithQuestions())('the gallery has the figures of %s, and the sheet 
   expect((await labHandout(lab)).questions).toEqual(expect.arrayContaining(open));
 });
 
-test.for(['table:none', 'none/strategies', 'contended/none', 'contended', 'simulated:contended/fairness'])(
+test.for(['table:none', 'none/strategies', 'contended/none', 'contended', 'simulated:none/fairness'])(
   'a reference to the absent figure %s is an error',
   async (id) => {
     const figures = recordedFigures(`## Predict\n\n<!-- recorded: ${id} -->`, await recordedRuns('locks'), 'round');

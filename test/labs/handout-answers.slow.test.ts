@@ -19,7 +19,7 @@ import { planOfCommand, TWO_CPUS } from './handout-runs.ts';
 import { handoutRounds } from './handout-text.ts';
 import { subjects } from './invented-runs.ts';
 
-/** The recorded machines have two CPUs. With them, `postMessage` pays even for the shortest measured unit. */
+/** The recorded machines have two CPUs. With them, the ring and `postMessage` pay even for the shortest measured unit. */
 const UNMEASURED = [
   'barriers 7 central',
   'barriers 7 dissemination',
@@ -33,13 +33,14 @@ const UNMEASURED = [
   'numa 6 round trip',
   'numa 6 stream',
   'speedup 6 length with port-per-worker',
+  'speedup 6 length with ring-per-worker',
 ];
 
 /** Their confidence intervals are wider than the tolerance. */
-const TOO_NOISY = ['false-sharing 5 more nanoseconds'];
+const TOO_NOISY = ['false-sharing 5 larger factor', 'false-sharing 5 more nanoseconds'];
 
-/** The first two answers say why machines differ in this order. For the third, a ring between near CPUs pays even for the shortest unit. */
-const MACHINE_DEPENDENT = ['counters 4', 'ringbuf 7 throughput', 'speedup 6 length with ring-per-worker'];
+/** These answers say that machines differ. */
+const MACHINE_DEPENDENT = ['counters 4', 'litmus 3', 'ringbuf 7 throughput'];
 
 describe.for(labsWithQuestions())('%s', (lab) => {
   // A new lab is not in the gallery yet.

@@ -8,10 +8,14 @@ const scaling = [...(await findLabs()).values()].filter(({ maxThreads }) => maxT
 
 test.for(scaling)('$name concludes on 256 CPUs all that it concludes on 2', (lab) => {
   for (const effort of ['quick', 'default'] as const) {
-    const [few, many] = [{ coresPerL3: 2 }, EPYC].map((machine) => {
-      const record = recordOf(invent(lab, machine, effort), ({ threads }) => ({ ns: 1000 / threads }));
+    const records = [{ coresPerL3: 2 }, EPYC].map((machine) =>
+      recordOf(invent(lab, machine, effort), ({ threads }) => ({ ns: 1000 / threads })),
+    );
+    // A run with a curve leaves out some sections to pay for it.
+    const measured = records[1].sections.map(({ id }) => id);
+    const [few, many] = records.map((record) => {
       const { choice, findings } = conclude(lab, record, subjects).overview;
-      const answered = findings.flatMap(({ section }) => section ?? []);
+      const answered = findings.flatMap(({ section }) => section ?? []).filter((id) => measured.includes(id));
       const statements = {
         headline: findings.find(({ isInReportOnly }) => !isInReportOnly),
         choice,

@@ -140,7 +140,7 @@ test('each question has its model answer, also where the numbers start anew', as
   expect(modelAnswers(ownHandout(`${MARKDOWN}\n${more}`))).toEqual(['No.', '', 'So.', 'Thus.']);
   const sheet = await sheetFor({ 'a/workspace/page.json': '{}' }, await labHandout('false-sharing'));
   expect(markingPage(sheet)).toContain('Model answer:</strong> 64 bytes.');
-  expect(sheet.rows[3].model_answer).toMatch(/^1\. 64 bytes.*\n2\. .*\n3\. .*\n.*Xeon.*$/);
+  expect(sheet.rows[3].model_answer).toMatch(/^1\. 64 bytes.*\n2\. .*\n3\. .*\n.*reference machine.*$/);
 });
 
 test.for(['workspace/answers.md', 'README.md', 'reports/Week 1.PDF', 'docs/2.5.docx', 'IMG_1.heic', 'ANSWERS'])(

@@ -37,6 +37,6 @@ test('no heading stands over folds alone', async () => {
 test('the table of the headline stands before the next section of the page', async () => {
   const { headline, page } = await reportOf('locks');
   const start = page.indexOf('<h1');
-  expect(headline).toMatch(/^With 8 threads on 2 CPUs/);
-  expect(page.slice(start, page.indexOf('<h2', start))).toMatch(/<th[^>]*>(?:<[^>]+>)*8 threads on 2 CPUs/);
+  expect(headline).toMatch(/was typically overtaken/);
+  expect(page.slice(start, page.indexOf('<h2', start))).toMatch(/<th[^>]*>(?:<[^>]+>)*times overtaken/);
 });
