@@ -11,7 +11,7 @@ import { label } from './lessons/shapes.ts';
 const PLOT = { left: 48, right: 560, top: 64, bottom: 284 };
 const LINE_PX = 16;
 const TICKS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500];
-const STYLE = `path { stroke: var(--rule); } path.boundary { stroke: var(--axis); stroke-dasharray: 4 4; } circle { fill: currentColor; }
+const STYLE = `path { stroke: var(--rule); } path.boundary { stroke: var(--axis); stroke-dasharray: 4 4; } circle, g text { fill: currentColor; }
 polyline { fill: none; stroke: currentColor; stroke-width: 2; }`;
 
 /** Both axes are logarithmic. */
@@ -91,7 +91,7 @@ function drawLines(lines: readonly Line[], { x, y }: Axes): Html[] {
       labelY = Math.max(endOf(line), labelY + LINE_PX);
       const points = line.points.map(([threads, rate]) => [x(threads), y(rate)]);
       const dots = points.map(([cx, cy]) => html`<circle cx="${cx}" cy="${cy}" r="4"/>`);
-      const name = label([PLOT.right + 12, labelY], line.name, 'strong');
-      return html`<g style="color: var(--series-${at + 1})"><polyline points="${points.join(' ')}"/>${dots}</g>${name}`;
+      const name = label([PLOT.right + 10, labelY], line.name, 'strong');
+      return html`<g style="color: var(--series-${at + 1})"><polyline points="${points.join(' ')}"/>${dots}${name}</g>`;
     });
 }

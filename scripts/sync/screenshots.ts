@@ -31,7 +31,7 @@ interface Screenshot {
 }
 
 export const SCREENSHOTS: readonly Screenshot[] = [
-  { name: 'report', page: () => referenceReport('ringbuf'), parts: ['h1', '#traffic'] },
+  { name: 'report', page: () => referenceReport('ringbuf'), parts: ['h1', '.opening'] },
   { name: 'cache-lines', page: () => referenceReport('ringbuf'), parts: ['#traffic'] },
   { name: 'locks', page: () => referenceReport('locks'), parts: ['.board'] },
   {
@@ -85,7 +85,9 @@ async function take(browser: Browser, screenshot: Screenshot): Promise<string> {
   // The course's page needs an origin for its storage.
   await page.route(PAGE_URL, (route) => route.fulfill({ body: content, contentType: 'text/html' }));
   await page.goto(PAGE_URL);
-  await page.addStyleTag({ content: `${fontFace(400)} ${fontFace(600)} :root { --sans: Inter; }` });
+  await page.addStyleTag({
+    content: `${fontFace(400)} ${fontFace(600)} :root { --sans: Inter; } .save { display: none !important; }`,
+  });
   await page.evaluate('document.fonts.ready');
   await screenshot.prepare?.(page);
   const path = `docs/images/${screenshot.name}.png`;
