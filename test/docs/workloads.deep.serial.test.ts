@@ -26,6 +26,7 @@ const SUBJECTS_OF_ANSWERS = [
   ['producer-work', /\bwork \d/],
   ['fairness', /least served/],
   ['vs-post-message', /postMessage/],
+  ['--section producers', /producers?/],
   ['scaling', /producers?/],
   ['thinkNs', /\bthink time \d/],
   ['barriers --param workNs', /\bwork \d/],
