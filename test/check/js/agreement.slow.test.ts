@@ -70,27 +70,26 @@ function programOf(bodies: readonly string[]): string {
     const results = [${bodies.map((body) => `() => { ${body} }`).join(',\n')}].map((run) => {
       try { return run() ?? null; } catch ({ name, message, code, errno, syscall }) { return { name, message, code, errno, syscall }; }
     });
-    console.error(JSON.stringify(results).replaceAll(import.meta.dirname, ''));
+    console.error(encodeURIComponent(JSON.stringify(results).replaceAll(import.meta.dirname, '')));
     process.exitCode = 1;`;
   return moduleFile(source, 'app.mjs', FILES);
 }
 
 function expectAgreement(file: string, bodies: readonly string[]): void {
-  const byBody = (json: string) =>
-    Object.fromEntries(JSON.parse(json).map((one: unknown, i: number) => [bodies[i], one]));
+  const byBody = (logged: string) =>
+    Object.fromEntries(JSON.parse(decodeURIComponent(logged)).map((one: unknown, i: number) => [bodies[i], one]));
   const listing = () => readdirSync(join(dirname(file), 'files'), { recursive: true });
   const before = listing();
-  const [{ complaint }] = explored(file).filter((event) => 'complaint' in event);
+  const logged = loggedInModel(file);
   expect(listing()).toEqual(before);
-  expect(byBody(complaint.split('It has logged: ')[1])).toEqual(byBody(outputOf([file, ...ARGS]).stderr));
+  expect(byBody(logged)).toEqual(byBody(outputOf([file, ...ARGS]).stderr));
 }
 
-function explored(file: string) {
-  const { stdout } = outputOf([join(PROJECT, 'src/cli/crosscore.mjs'), 'explore', file, '--json', '--', ...ARGS]);
-  return stdout
-    .trim()
-    .split('\n')
-    .map((line) => JSON.parse(line));
+/** Only the screen shows what a program has logged. The program encodes its spaces, so wrapping loses nothing. */
+function loggedInModel(file: string): string {
+  const { stdout } = outputOf([join(PROJECT, 'src/cli/crosscore.mjs'), 'explore', file, '--', ...ARGS]);
+  const [paragraph] = stdout.split('It has logged:')[1].split('\n\n');
+  return paragraph.replaceAll(/\s/g, '');
 }
 
 function outputOf(args: string[]) {
