@@ -1,5 +1,5 @@
 /** Each command reports one distance between the CPUs, from its arguments to its screen and files. */
-import { globSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test, vi } from 'vitest';
 // The mocks must load before the commands, whose module hooks would load the originals.
@@ -159,6 +159,37 @@ test.for([
   await outputOf(calibrate, '--profile', join(folder, 'mine.json'));
   const [[, second]] = vi.mocked(profileFrom).mock.calls;
   expect(second.distance?.roundTripNs).toBe(ns);
+});
+
+/** Other programs take half of every case's time. */
+function onBusyMachine(run: AnyRun): AnyRun {
+  const cells = run.cells.map((cell) => ({ ...cell, lostShare: 0.5 }));
+  return { ...run, cells, environment: { ...run.environment, otherLoadPct: 50 } } as AnyRun;
+}
+
+test('calibrate --profile writes no profile of a busy machine', async ({ skip }) => {
+  skip(!hasTwoCores(), 'its labs need two cores');
+  vi.mocked(measureLab)
+    .mockResolvedValueOnce(onBusyMachine(await storedRun(HANDOFFS, 6)))
+    .mockResolvedValueOnce(halves);
+  const folder = temporaryFolder({ 'lab/.keep': '' });
+  vi.mocked(writableFolder).mockReturnValue(join(folder, 'lab'));
+  const screen = await outputOf(calibrate, '--profile', join(folder, 'mine.json'));
+  expect(existsSync(join(folder, 'mine.json'))).toBe(false);
+  expect(oneLine(screen)).toContain('The machine was busy');
+});
+
+test('the suite’s screen and summary say once that the machine was busy', async () => {
+  const out = temporaryFolder();
+  vi.mocked(measureLab)
+    .mockResolvedValueOnce(onBusyMachine(halves))
+    .mockResolvedValueOnce(onBusyMachine(await storedRun(HANDOFFS, 6)));
+  const screen = await outputOf(suite, '--labs', 'ringbuf,latency', '--out', out);
+  const path = fileIn(out, 'suite*/*.json');
+  for (const shown of [screen, readFileSync(path.replace(/json$/, 'html'), 'utf8')].map(oneLine)) {
+    expect(shown.match(/The machine was busy/g)).toHaveLength(1);
+    expect(shown).toContain('This also affects latency.');
+  }
 });
 
 test('exercise --faster judges one distance', async ({ skip }) => {

@@ -8,6 +8,8 @@ import { rejectForeign, writeMarked } from '../../io/write.ts';
 import { findLab } from '../../lab/find.ts';
 import { planLab } from '../../lab/measure/measure.ts';
 import type { RunProgress } from '../../lab/measure/run.ts';
+import { isBusy } from '../../results/caveats/disturbance.ts';
+import { disturbanceNotice } from '../../results/caveats/disturbance-notice.ts';
 import type { StoredRun } from '../../results/format/schema.ts';
 import { labsAtOneDistance } from '../../results/values/trials-at-distance.ts';
 import { simulatedMachine, USUAL } from '../../simulate/machine.ts';
@@ -20,6 +22,7 @@ import { readArguments } from '../terminal/arguments.ts';
 import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
+import { paragraph } from '../terminal/output-text.ts';
 import { writableFolder } from '../terminal/writable-folder.ts';
 
 /** Labs, and those of their subjects that a profile needs. */
@@ -49,7 +52,17 @@ export async function calibrateProfile(file: string): Promise<number> {
     records.push(record);
     if (stop.signal.aborted) return EXIT.interrupted;
   }
-  const [latency, lineState] = labsAtOneDistance(records);
+  const runs = labsAtOneDistance(records);
+  for (const run of runs) {
+    const notice = disturbanceNotice(run);
+    if (notice !== null) paragraph(output, `In ${run.lab.name}: ${notice}`, 'yellow');
+  }
+  if (runs.some(isBusy)) {
+    paragraph(output, 'No machine profile was written, because every simulation would inherit these errors.', 'bold');
+    await output.flush();
+    return EXIT.inconclusive;
+  }
+  const [latency, lineState] = runs;
   const usual = simulatedMachine(USUAL).profile;
   const costs = { ...usual.costs, ...(await waitingCosts()) };
   const profile = profileFrom(latency, lineState, { ...usual, costs });
