@@ -23,7 +23,7 @@ export interface Line {
 export interface Chart extends Pick<Comparison, 'lab' | 'section'> {
   /** `null`: the figures are absolute. */
   readonly baseline: Comparison['baseline'];
-  /** Best first. */
+  /** Best first, or for a file of scenarios by name, which keeps the values of a sweep in their order. */
   readonly lines: readonly Line[];
   readonly machines: ReadonlySet<Machine>;
   /** Cells that too few machines have measured to show them. */
@@ -42,10 +42,12 @@ export function chartsOf({ comparisons, scenarioLabs }: Collection): Chart[] {
   return [...sections.values()]
     .flatMap((alike) => {
       const sizes = alike.flatMap(({ medians }) => [...medians.values()].map(({ figures }) => figures.size));
-      const fewest = scenarioLabs.has(alike[0].lab) ? 0 : Math.max(0, ...sizes) / 2;
+      const isScenarioLab = scenarioLabs.has(alike[0].lab);
+      const fewest = isScenarioLab ? 0 : Math.max(0, ...sizes) / 2;
+      const ordered = (chart: Chart): Chart => (isScenarioLab ? byName(chart) : chart);
       return alike.map((comparison): Chart => {
-        const absolute = chartOf({ ...comparison, baseline: null }, comparison.medians, fewest);
-        const ratios = chartOf(comparison, comparison.ratios, fewest);
+        const absolute = ordered(chartOf({ ...comparison, baseline: null }, comparison.medians, fewest));
+        const ratios = ordered(chartOf(comparison, comparison.ratios, fewest));
         return ratios.lines.length === 0 ? absolute : { ...ratios, absolute };
       });
     })
@@ -66,6 +68,10 @@ function chartOf({ lab, section, baseline }: Comparison, rows: ReadonlyMap<strin
     left: rows.size - shown.length,
     absolute: null,
   };
+}
+
+function byName(chart: Chart): Chart {
+  return { ...chart, lines: chart.lines.toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })) };
 }
 
 /** Where a number of threads does not describe a case, the role and what the machines used take its place. */

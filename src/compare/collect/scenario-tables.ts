@@ -10,7 +10,7 @@ export function scenarioTables(charts: readonly Chart[], lab: string): ShownTabl
 }
 
 function tableOf(chart: Chart): ShownTable {
-  const lines = chart.lines.toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
+  const { lines } = chart;
   // A sweep may span orders of magnitude, so each line has its own unit.
   const text = (line: Line, value: number): string => figureText({ ...chart, lines: [line] }).text(value);
   const estimatesOf = ({ figures }: Line): number[] => [...figures.values()].map(({ estimate }) => estimate);

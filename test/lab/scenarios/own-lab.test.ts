@@ -65,3 +65,12 @@ test.for([
   printCollection({ columns: 200, line: (text = '') => lines.push(text) } as unknown as Output, collected);
   for (const shown of [lines.join(' '), renderCollection(collected)]) expect(shown).toContain(sentence);
 });
+
+test('the collection’s page keeps a sweep in its order, also if a later value is faster', async () => {
+  const record = await experiment([EXAMPLE], (_, { params }) => (params.spins === 1000 ? 100 : 1000));
+  const folder = temporaryFolder({ 'ada/spin.json': JSON.stringify(record) });
+  const { charts } = await collect([folder], new AbortController().signal, () => {});
+  const sweep = charts.find(({ section }) => section.views.length > 0)!;
+  const expected = [0, 10, 100, 1000, 10_000].map((spins) => `turns (${spins} spins)`);
+  expect((sweep.absolute ?? sweep).lines.map(({ name }) => name)).toEqual(expected);
+});
