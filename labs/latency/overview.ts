@@ -100,7 +100,7 @@ function slowestDistance({ figure, direction, of: slow, than: fast }: Verdict): 
   // Slow cores that share a cache can be the slowest pair, although they are the nearest.
   const isFarther = DISTANCES.indexOf(slow.name) > DISTANCES.indexOf(fast.name);
   return {
-    sentence: `A cache-line handoff takes ${statedValue(figure)} as long between the slowest pairs of CPUs (${slow.name}, ${slow.value}) as between the fastest (${fast.name}, ${fast.value})`,
+    sentence: `A cache-line handoff takes ${statedValue(figure)} as long between the slowest pairs of cores (${slow.name}, ${slow.value}) as between the fastest (${fast.name}, ${fast.value})`,
     cause: isFarther ? 'The line crosses every link between the two caches.' : undefined,
   };
 }

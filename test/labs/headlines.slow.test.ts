@@ -55,6 +55,6 @@ test('on two NUMA nodes, numa and latency give remote against local', () => {
   const pairNs = (a: number, b: number) => (a >> 1 === b >> 1 ? 30 : 120);
   const handoffs = recordOf(invent(latency, TWO_NODES, 'quick'), () => ({ ns: 30, pairNs }));
   expect(concluded(latency, handoffs).headline).toBe(
-    'A cache-line handoff takes 4.0x as long between the slowest pairs of CPUs (other package, 120 ns) as between the fastest (same L3, 30 ns)',
+    'A cache-line handoff takes 4.0x as long between the slowest pairs of cores (other package, 120 ns) as between the fastest (same L3, 30 ns)',
   );
 });
