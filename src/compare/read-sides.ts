@@ -95,7 +95,7 @@ function whySkipped(path: string, content: Buffer): string[] {
   if (!/\.json(?:\.gz)?$/i.test(path)) return [];
   try {
     if ((parseJson(resultText(content)) as { schema?: unknown } | null)?.schema !== NATIVE_SCHEMA_NAME) return [];
-    return [`${path}: Expected the result of a lab, found one of npm run bench:native, which cannot be compared.`];
+    return [`${path}: This file is left out, because results of npm run bench:native cannot be compared.`];
   } catch (error) {
     return [`${path}: Expected JSON, found ${(error as Error).message}.`];
   }
