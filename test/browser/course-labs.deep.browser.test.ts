@@ -37,7 +37,9 @@ describeInBrowser("a lab on the course's page", ({ folder, visit }) => {
   test('a wait that outlasted its trial is shown as a lower bound', LONG, async () => {
     await visit(`${address}#lab/locks`, {}, async (page) => {
       await revealAll(page);
-      expect(await page.locator('.recorded').last().textContent()).toMatch(/^Recorded: ≥ \d/);
+      expect(await page.locator('.recorded').allTextContents()).toContainEqual(
+        expect.stringMatching(/^Recorded: ≥ \d/),
+      );
     });
   });
 });

@@ -100,7 +100,7 @@ describe('a thread that fills its heap', () => {
     for (const { cells, config } of records) {
       const [hoarder] = cells.filter(({ subject }) => subject === 'ring-hoards');
       expect(hoarder.trials).toEqual([]);
-      expect(hoarder.error).toMatch(/^Thread \d \(\w+\) failed: .*memory/);
+      expect(hoarder.error).toMatch(/^Thread \d \(\w+\) failed: .*ERR_WORKER_OUT_OF_MEMORY/);
       expect(cells.find(({ subject }) => subject === 'spsc-lamport')?.trials).toHaveLength(config.trials);
     }
   });
