@@ -109,7 +109,8 @@ const PROGRAMS = {
   'control-team': {
     async main() {
       const threads = await team(import.meta.url, { threads: 2 });
-      for (let round = 0; round < 600; round++) threads.sum('rows', 800);
+      // Long enough that starting the threads from source is no loss, also on a slow machine.
+      for (let round = 0; round < 1800; round++) threads.sum('rows', 800);
       await threads.close();
     },
     worker() {},
