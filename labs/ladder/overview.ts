@@ -43,27 +43,21 @@ export const overview: OverviewSpec = {
       ...common,
       of: { section: 'hop' },
       than: callTo('same-thread'),
-      sentence: (ratio) => `A message to a spinning thread takes ${ratio} as long as a function call`,
-      asTwoValues: (message, call) =>
-        `A message to a spinning thread takes ${message.value}, but a function call ${call.value}`,
+      compares: () => ({ subject: 'A message to a spinning thread', than: 'a function call' }),
       cause: 'The message needs an atomic operation and a cache line from the other core.',
     },
     {
       ...common,
       of: { section: 'wake-ups', subject: 'park' },
       than: { section: 'hop' },
-      sentence: (ratio) => `Waking a sleeping thread takes ${ratio} as long as a message to a spinning one`,
-      asTwoValues: (wakeUp, message) =>
-        `Waking a sleeping thread takes ${wakeUp.value}, but a message to a spinning one only ${message.value}`,
+      compares: () => ({ subject: 'Waking a sleeping thread', than: 'a message to a spinning one' }),
       cause: 'A wake-up needs system calls, the scheduler and a context switch.',
     },
     {
       ...common,
       of: callTo('new-thread'),
       than: callTo('other-thread'),
-      sentence: (ratio) => `Starting a worker takes ${ratio} as long as a task for a thread pool`,
-      asTwoValues: (start, task) =>
-        `Starting a worker takes ${start.value}, but a task for a thread pool only ${task.value}`,
+      compares: () => ({ subject: 'Starting a worker', than: 'a task for a thread pool' }),
       cause: 'Each worker creates a V8 isolate and loads its modules.',
     },
   ],

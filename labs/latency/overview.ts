@@ -11,7 +11,6 @@ import {
   rowFor,
   type Statement,
   type SummaryRow,
-  statedValue,
   type TableSpec,
   type Verdict,
 } from '../../src/lab.ts';
@@ -71,10 +70,10 @@ export const overview: OverviewSpec = {
       ...common,
       of: HANDOFF,
       than: { section: 'own' },
-      sentence: (ratio, handoff) =>
-        `A cache-line handoff (one way, by compare-and-swap) takes ${handoff.value && `${handoff.value}, which is `}${ratio} as long as a local compare-and-swap`,
-      asTwoValues: (handoff, local) =>
-        `A cache-line handoff (one way, by compare-and-swap) takes ${handoff.value}, but a local compare-and-swap only ${local.value}`,
+      compares: ({ value }) => ({
+        subject: `A cache-line handoff by compare-and-swap (${value && `${value} `}one way)`,
+        than: 'a local compare-and-swap',
+      }),
       cause: 'The operation waits for its cache line to arrive from the other core.',
     },
     {
@@ -82,9 +81,7 @@ export const overview: OverviewSpec = {
       of: { section: 'asleep' },
       than: HANDOFF,
       quantity: ONE_WAY,
-      sentence: (ratio) => `A handoff between parked threads takes ${ratio} as long as between spinning ones`,
-      asTwoValues: (parked, spinning) =>
-        `A handoff takes ${parked.value} between parked threads, but ${spinning.value} between spinning ones`,
+      compares: () => ({ subject: 'A handoff between parked threads', than: 'between spinning ones' }),
       cause: 'Each wake-up needs system calls and the scheduler.',
     },
   ],
@@ -95,12 +92,16 @@ function byDistance(found: Findings): Part[] {
   return medians.length < 2 ? [] : medians.map(rowFor);
 }
 
-function slowestDistance({ figure, direction, of: slow, than: fast }: Verdict): Statement | undefined {
-  if (direction !== 'gain') return undefined;
+function slowestDistance({ outcome, of: slow, than: fast, statement }: Verdict): Statement | undefined {
+  if (outcome.kind !== 'gain') return undefined;
   // Slow cores that share a cache can be the slowest pair, although they are the nearest.
   const isFarther = DISTANCES.indexOf(slow.name) > DISTANCES.indexOf(fast.name);
   return {
-    sentence: `A cache-line handoff takes ${statedValue(figure)} as long between the slowest pairs of cores (${slow.name}, ${slow.value}) as between the fastest (${fast.name}, ${fast.value})`,
+    ...statement({
+      subject: 'A cache-line handoff',
+      where: `between the slowest pairs of cores (${slow.name}, ${slow.value})`,
+      than: `between the fastest (${fast.name}, ${fast.value})`,
+    }),
     cause: isFarther ? 'The line crosses every link between the two caches.' : undefined,
   };
 }

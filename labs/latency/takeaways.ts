@@ -4,7 +4,7 @@ import type { SignalSpec } from '../../src/contract.ts';
 import { listed } from '../../src/io/counted.ts';
 import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
-import { COST, lacksSecondCore, outcomeText, versus } from '../../src/lab.ts';
+import { COST, lacksSecondCore, outcomeClause, outcomeOf } from '../../src/lab.ts';
 import { statedValue } from '../../src/results/text/figure-text.ts';
 import { topologyText, whyNoGroups } from '../../src/results/text/group-text.ts';
 import { bestMatrix } from '../../src/results/values/best-matrix.ts';
@@ -44,11 +44,12 @@ export const METHODS: TakeawaySpec = {
     const steps = [...found.figure(oneLine, cas, {}, COST), ...found.figure(twoLines, oneLine, {}, COST)];
     return steps.length === 2 ? steps : [];
   },
-  sentence(_, found) {
-    const [cas, oneLine, twoLines] = methodSteps(found);
-    const polling = outcomeText(versus(found, oneLine, cas), 'by compare-and-swap');
-    const lines = outcomeText(versus(found, twoLines, oneLine), 'on one');
-    return `A handoff by load and store ${polling}; on two cache lines, it ${lines}`;
+  sentence(steps, { record }) {
+    const [polling, lines] = steps.map((ratio) => outcomeOf(record, ratio));
+    return [
+      outcomeClause(polling, { subject: 'A handoff by load and store', than: 'by compare-and-swap' }),
+      outcomeClause(lines, { setting: 'On two cache lines', subject: 'it', than: 'on one' }),
+    ].join('. ');
   },
   cause:
     'A load fetches a shared copy, so the store must still request ownership; compare-and-swap requests it at once.',

@@ -3,6 +3,7 @@ import { throughputFinding } from '../../src/lab/conclude/curve-findings.ts';
 import type { Step } from '../../src/lab/conclude/curve-steps.ts';
 import { isPlainQueue } from '../../src/lab/subject-predicates.ts';
 import {
+  type FindingSpec,
   type Findings,
   HANDOFFS,
   type LockSpec,
@@ -53,16 +54,18 @@ function priceOf(keepers: readonly Step[], found: Findings): string | undefined 
   return `${names} ${isOne ? 'changes hands in only' : 'change hands in at most'} ${percent(largest)} of the acquisitions`;
 }
 
-/** Returns a remark on the handoffs of two locks in the tight loop, if the first mostly stays with one thread. */
-export function fewerHandoffs(faster: string, slower: string): (found: Findings) => string | undefined {
-  return (found) => {
+/** Returns a remark on the handoffs of two locks in the tight loop, if the first is faster and mostly stays with one thread. */
+export function fewerHandoffs(faster: string, slower: string): NonNullable<FindingSpec['remarks']> {
+  return (found, { kind }) => {
     const [few, many] = [faster, slower].map((subject) => {
       const filter = { section: 'contended', subject };
       const row = pick(found, { ...filter, backend: 'wasm' }) ?? pick(found, filter);
       return row && handoffShare(found, row);
     });
-    if (few === undefined || many === undefined || few >= many || isUsual(few)) return undefined;
-    return `However, ${faster} changes hands in only ${percent(few)} of the acquisitions, and ${slower} in ${percent(many)}`;
+    if (kind !== 'gain' || few === undefined || many === undefined || few >= many || isUsual(few)) return [];
+    return [
+      `However, ${faster} changes hands in only ${percent(few)} of the acquisitions, and ${slower} in ${percent(many)}`,
+    ];
   };
 }
 

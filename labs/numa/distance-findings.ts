@@ -2,18 +2,16 @@
 import type { Selector } from '../../src/lab/conclude/overview.ts';
 import {
   COST,
-  cellsOf,
+  type Compared,
   type Figure,
   type Filter,
   type Findings,
+  outcomeClause,
+  outcomeOf,
   pick,
   type QuestionSpec,
-  type Statement,
-  statedValue,
   type TakeawaySpec,
 } from '../../src/lab.ts';
-import { undecidedOf } from '../../src/results/text/undecided.ts';
-import { directionOf } from '../../src/results/values/contest.ts';
 import {
   BOUNDARY_NAMES,
   CACHED_STREAM,
@@ -46,7 +44,7 @@ function question(way: Way, cause: string): QuestionSpec {
     of: timeAt(FAR, { section, subject }),
     than: timeAt(NEAR, { section, subject }),
     quantity: COST,
-    answer: ({ figure }, found) => ({ ...ratioStatement(found, way, figure), cause }),
+    answer: ({ statement }, found) => ({ ...statement(farAndNear(found, way)), cause }),
   };
 }
 
@@ -54,7 +52,9 @@ export function farOverNear(way: Way): TakeawaySpec {
   return {
     figures: (found) => distanceRatio(found, way),
     sentence: ([ratio], found) =>
-      [ratioStatement(found, way, ratio).sentence, modelErrorOf(found, way)].filter(Boolean).join('. '),
+      [outcomeClause(outcomeOf(found.record, ratio), farAndNear(found, way)), modelErrorOf(found, way)]
+        .filter(Boolean)
+        .join('. '),
   };
 }
 
@@ -63,23 +63,6 @@ export function distanceRatio(found: Findings, { section, subject }: Way): Figur
   return near ? found.figure(far, near, {}, COST) : [];
 }
 
-function ratioStatement(found: Findings, { operation }: Way, ratio: Figure): Statement {
-  const { record } = found;
-  const across = `between ${BOUNDARY_NAMES[farBoundary(found) ?? 'numa']}s`;
-  const comparison = `${statedValue(ratio)} as long ${across} as within one`;
-  const direction = directionOf(record, ratio);
-  if (direction === 'gain') return { sentence: `${operation} takes ${comparison}` };
-  if (direction === 'loss') {
-    const figure = inverseOf(ratio);
-    return { sentence: `${operation} is ${statedValue(figure)} as fast ${across} as within one`, figure };
-  }
-  const undecided = undecidedOf(ratio, cellsOf(record));
-  if (undecided && !undecided.isInverted) return { sentence: `${operation} took ${comparison}${undecided.caveat}` };
-  return { sentence: `${operation} is not clearly slower ${across} than within one` };
-}
-
-/** Returns the ratio of the same two cases in the other order. */
-export function inverseOf(ratio: Figure): Figure {
-  const { cells, estimate, low, high } = ratio;
-  return { ...ratio, cells: cells.toReversed(), estimate: 1 / estimate, low: high && 1 / high, high: low && 1 / low };
+function farAndNear(found: Findings, { operation }: Way): Compared {
+  return { subject: operation, where: `between ${BOUNDARY_NAMES[farBoundary(found) ?? 'numa']}s`, than: 'within one' };
 }

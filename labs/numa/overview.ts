@@ -13,9 +13,9 @@ import {
   type Verdict,
 } from '../../src/lab.ts';
 import { hasBuiltInCosts } from '../../src/results/caveats/model-error.ts';
-import { undecidedPredicate } from '../../src/results/text/undecided.ts';
+import { gainClause } from '../../src/results/text/outcome-clause.ts';
 import { MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
-import { DISTANCE_FINDINGS, inverseOf, timeAt } from './distance-findings.ts';
+import { DISTANCE_FINDINGS, timeAt } from './distance-findings.ts';
 import { DISTANCE, FAR, NEAR } from './distance-table.ts';
 import { BANDWIDTH, isLocal, memoryRows } from './memories.ts';
 import { handoffContrast, handoffsOn, locksOn, numaLocksOverQueue } from './nodes.ts';
@@ -69,54 +69,47 @@ export const overview: OverviewSpec = {
       table: LOCKS,
       ...casesOf(handoffContrast),
       quantity: COST,
-      sentence: (ratio, { subject }) =>
-        `With ${subject}, a handoff takes ${ratio} as long between two nodes as within one`,
-      absent: ({ subject }) => `With ${subject}, a handoff is not clearly slower between two nodes than within one`,
+      compares: ({ subject }) => ({
+        setting: `With ${subject}`,
+        subject: 'a handoff',
+        where: 'between two nodes',
+        than: 'within one',
+      }),
       cause: 'The lock’s cache lines cross the interconnect.',
     },
     {
       table: LOCKS,
       ...casesOf(numaLocksOverQueue),
-      sentence: (ratio, aware, queue) =>
-        `With threads on two nodes, ${aware.subject} is ${ratio} as fast as ${queue.subject}`,
-      absent: (aware, queue) =>
-        `With threads on two nodes, ${aware.subject} is not clearly faster than ${queue.subject}`,
+      compares: (aware, queue) => ({
+        setting: 'With threads on two nodes',
+        subject: aware.subject,
+        than: queue.subject,
+      }),
       cause: 'It gives up FIFO order, and keeps the lock on one node for several acquisitions.',
       explains: gainsMoreOnTwoNodes,
     },
   ],
 };
 
-function remoteLatency({ figure, direction, undecided, of, than }: Verdict, { record }: Findings): Statement {
-  const comparison = `load from remote memory takes ${statedValue(figure)} as long as from local memory`;
+function remoteLatency({ outcome, of, than, statement }: Verdict, { record }: Findings): Statement {
+  const compared = { subject: 'A load from remote memory', than: 'from local memory' };
   if (of.simulated) {
     const source = hasBuiltInCosts(record) ? 'published measurements' : 'the machine’s profile';
-    return { sentence: `A ${comparison}: that is an input of the simulation, from ${source}` };
+    const clause = gainClause(compared, COST.id, statedValue(outcome.ratio));
+    return { sentence: `${clause}: that is an input of the simulation, from ${source}` };
   }
-  if (undecided) return { sentence: `A load from local memory ${undecidedPredicate(undecided, 'from remote memory')}` };
-  if (direction === 'unclear')
-    return { sentence: 'A load from remote memory is not clearly slower than from local memory' };
-  if (direction === 'loss') {
-    const inverse = inverseOf(figure);
-    const sentence = `Unexpectedly, a load from local memory takes ${statedValue(inverse)} as long as from remote memory`;
-    return { sentence, figure: inverse };
-  }
+  const stated = statement(compared);
   return {
-    sentence: `A ${comparison}: ${of.value} against ${than.value}`,
+    ...stated,
+    sentence: outcome.kind === 'gain' ? `${stated.sentence}: ${of.value} against ${than.value}` : stated.sentence,
     cause: 'The request and the cache line cross the interconnect between the nodes.',
   };
 }
 
-function localBandwidth({ figure, direction, undecided, of }: Verdict): Statement {
-  const local = `With ${counted(of.threads, 'thread')}, reading local memory`;
-  if (undecided) return { sentence: `${local} ${undecidedPredicate(undecided, 'reading remote memory')}` };
-  if (direction === 'loss') {
-    const inverse = inverseOf(figure);
-    return { sentence: `${local} takes ${statedValue(inverse)} as long as reading remote memory`, figure: inverse };
-  }
-  const comparison = direction === 'unclear' ? 'not clearly faster than' : `${statedValue(figure)} as fast as`;
+function localBandwidth({ of, statement }: Verdict): Statement {
+  const setting = `With ${counted(of.threads, 'thread')}`;
   return {
-    sentence: `${local} is ${comparison} reading remote memory`,
+    ...statement({ setting, subject: 'reading local memory', than: 'reading remote memory' }),
     cause: 'Remote reads must also pass through the interconnect.',
   };
 }

@@ -5,6 +5,7 @@ import {
   COST,
   type FindingSpec,
   type Findings,
+  isDifference,
   type OverviewSpec,
   type Part,
   pick,
@@ -73,14 +74,14 @@ export const overview: OverviewSpec = {
       table: PLACES,
       of: { ...ROUND_TRIP, ...at('siblings') },
       than: { ...ROUND_TRIP, ...at('apart') },
-      sentence: (ratio) => `A round trip is ${ratio} as fast on an SMT pair as between two cores`,
+      compares: () => ({ subject: 'A round trip', where: 'on an SMT pair', than: 'between two cores' }),
       cause: 'SMT siblings share the first-level cache, so no cache line moves between cores.',
     },
     {
       table: PLACES,
       of: { ...FUTEX, ...at('one CPU') },
       than: { ...TICKET, ...at('one CPU') },
-      sentence: (ratio) => `With both threads on one CPU, futex is ${ratio} as fast as ticket`,
+      compares: () => ({ setting: 'With both threads on one CPU', subject: 'futex', than: 'ticket' }),
       cause:
         'With futex, the running thread can acquire the lock again at once, whereas ticket hands it to the thread that is not running.',
     },
@@ -103,10 +104,10 @@ function pinningFor(row: Part, work: string): QuestionSpec {
 
 /** The round trip speaks for communicating threads, unless the ring clearly disagrees. */
 function lacksOtherOutcome(found: Findings): string | undefined {
-  const [ring, roundTrip] = [RING, ROUND_TRIP].map(
-    (row) => versus(found, pick(found, { ...row, ...PINNED }), pick(found, { ...row, ...at('unpinned') })).kind,
+  const [ring, roundTrip] = [RING, ROUND_TRIP].map((row) =>
+    versus(found, pick(found, { ...row, ...PINNED }), pick(found, { ...row, ...at('unpinned') })),
   );
-  const isNews = roundTrip === 'not measured' || (ring !== 'unclear' && ring !== roundTrip);
+  const isNews = roundTrip === undefined || (ring !== undefined && isDifference(ring) && ring.kind !== roundTrip.kind);
   return isNews ? undefined : 'another outcome than the round trip’s';
 }
 
@@ -116,9 +117,11 @@ function slower(column: Part, place: Place, where: string, cause: string): Findi
     of: { ...column, ...at(place) },
     than: { ...column, ...at('apart') },
     quantity: COST,
-    sentence: (ratio) => `Each ${column.name} takes ${ratio} as long with both threads pinned ${where}`,
-    asTwoValues: (there, apart) =>
-      `Each ${column.name} takes ${there.value} with both threads pinned ${where}, but ${apart.value} on two cores`,
+    compares: () => ({
+      subject: `Each ${column.name}`,
+      where: `with both threads pinned ${where}`,
+      than: 'on two cores',
+    }),
     cause,
   };
 }

@@ -1,14 +1,5 @@
 /** Whether pinning pays for one workload, and what the scheduler did differently if it does. */
-import {
-  type Cell,
-  type Findings,
-  pick,
-  type Statement,
-  statedValue,
-  type TakeawaySpec,
-  type Verdict,
-} from '../../src/lab.ts';
-import { undecidedPredicate } from '../../src/results/text/undecided.ts';
+import { type Cell, type Findings, pick, type Statement, type TakeawaySpec, type Verdict } from '../../src/lab.ts';
 import { type CpuPlace, placesByCpu } from '../../src/results/values/cpu-order.ts';
 import { lacksPlacements } from './places.ts';
 
@@ -22,23 +13,8 @@ const DRAWBACKS: Readonly<Record<string, (places: readonly CpuPlace[]) => number
 };
 
 /** @param work - `a ring between 2 threads`. */
-export function whetherPinningPays(
-  work: string,
-  { figure, direction, undecided, of, than }: Verdict,
-  found: Findings,
-): Statement {
-  const ratio = statedValue(figure);
-  if (direction === 'gain')
-    return {
-      sentence: `Pinning pays for ${work}: it is ${ratio} as fast as unpinned`,
-      cause: drawback(found, of, than),
-    };
-  if (direction === 'loss')
-    return { sentence: `Pinning slows down ${work}: it takes ${of.value}, against ${than.value} unpinned` };
-  if (undecided) return { sentence: `Pinned, ${work} ${undecidedPredicate(undecided, 'unpinned')}` };
-  if (figure.high === null) return { sentence: `This run has too few trials to tell whether pinning pays for ${work}` };
-  if (figure.high <= 1 + found.floor) return { sentence: `Pinning gains nothing for ${work}` };
-  return { sentence: `Pinning gives no clear speedup or slowdown for ${work}` };
+export function whetherPinningPays(work: string, { of, than, statement }: Verdict, found: Findings): Statement {
+  return { ...statement({ change: 'Pinning', of: work }), cause: drawback(found, of, than) };
 }
 
 /** Names what was worse about the unpinned threads' CPUs at the end of most trials. */

@@ -44,10 +44,11 @@ export const overview: OverviewSpec = {
       of: ON_THREADS,
       than: OWNER,
       quantity: COST,
-      sentence: (ratio, raft) =>
-        `An update takes ${ratio} as long with ${raftOnThreads(raft)} as with one owner thread`,
-      asTwoValues: (raft, owner) =>
-        `An update takes ${raft.value} with ${raftOnThreads(raft)}, but ${owner.value} with one owner thread`,
+      compares: (raft) => ({
+        subject: 'An update',
+        where: `with ${raftOnThreads(raft)}`,
+        than: 'with one owner thread',
+      }),
       cause: 'Raft encodes, decodes and handles several messages, whereas an owner only exchanges cache lines.',
       // Threads that share CPUs also wait for the scheduler.
       explains: (raft) => !sharesCpus(raft),
@@ -57,9 +58,7 @@ export const overview: OverviewSpec = {
       of: CONTINENTS,
       than: ON_THREADS,
       quantity: COST,
-      sentence: (ratio) => `On three simulated continents, Raft takes ${ratio} as long as on threads`,
-      asTwoValues: (far, near) =>
-        `An update with Raft takes ${far.value} on three simulated continents, but ${near.value} on threads`,
+      compares: () => ({ subject: 'An update with Raft', where: 'on three simulated continents', than: 'on threads' }),
       cause: 'Raft waits for a majority of the replicas, and any majority spans two continents.',
     },
   ],

@@ -7,7 +7,7 @@ import {
   type FindingSpec,
   type Findings,
   named,
-  outcomeText,
+  outcomeClause,
   pick,
   RATE,
   RETRIES,
@@ -18,7 +18,7 @@ import {
   versus,
 } from '../../src/lab.ts';
 import { pauseNsOf } from '../../src/results/values/pause-time.ts';
-import { joinRemarks, remarkOnJavaScript, withBackend } from './javascript.ts';
+import { inBackend, remarkOnJavaScript } from './javascript.ts';
 import { USUAL_PAUSES } from './singles.ts';
 import { TEXTBOOK_RING } from './versus-lock.ts';
 
@@ -75,10 +75,8 @@ export function backoffFinding(table: TableSpec): FindingSpec {
       subject: 'spsc-cached',
       fits: ({ row }) => row.cell.params.pauses === AT_ONCE.pauses,
     },
-    sentence: (ratio, of) =>
-      withBackend(of, `Backoff makes spsc-cached ${ratio} as fast as when its threads retry at once`),
-    elsewhere: (found) => joinRemarks(gainInJavaScript(found), rankingAtOnce(found)),
-    absent: () => 'With backoff, spsc-cached is not clearly faster than when its threads retry at once',
+    compares: (of) => inBackend(of, { change: 'Backoff', of: 'spsc-cached' }),
+    remarks: (found) => [gainInJavaScript(found)],
   };
 }
 
@@ -87,14 +85,18 @@ function gainInJavaScript(found: Findings): string | undefined {
   return remarkOnJavaScript(found, { ...cached, params: USUAL }, { ...cached, params: AT_ONCE });
 }
 
-/** Says if the cached ring loses its lead without the backoff. */
-function rankingAtOnce(found: Findings): string | undefined {
-  const [textbook, cached] = [TEXTBOOK_RING, 'spsc-cached'].map((subject) =>
-    pick(found, { section, subject, params: AT_ONCE, backend: 'wasm' }),
-  );
-  const outcome = versus(found, textbook, cached);
-  if (outcome.kind !== 'gain') return undefined;
-  return `Without backoff, the textbook ring ${outcomeText(outcome, 'spsc-cached')}`;
+/** Says so if the cached ring beats the textbook ring with the backoff, but loses its lead or half of it without. */
+export function needsBackoff(found: Findings): string | undefined {
+  const [usual, atOnce] = [USUAL, AT_ONCE].map((params) => {
+    const [cached, textbook] = ['spsc-cached', TEXTBOOK_RING].map((subject) =>
+      pick(found, { section, subject, params, backend: 'wasm' }),
+    );
+    return versus(found, cached, textbook);
+  });
+  if (usual?.kind !== 'gain' || atOnce === undefined) return undefined;
+  if (atOnce.kind === 'gain' && atOnce.ratio.estimate >= usual.ratio.estimate / 2) return undefined;
+  const compared = { setting: 'Without backoff', subject: 'spsc-cached', than: 'the textbook ring' };
+  return `${outcomeClause(atOnce, compared)}.`;
 }
 
 /** @param home - the section whose raw rings back off. */

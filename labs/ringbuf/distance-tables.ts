@@ -71,8 +71,11 @@ export const ROUND_TRIP_BY_DISTANCE: FindingSpec = {
   of: { section: ROUND_TRIP, where: isPinned, take: 'worst' },
   than: { section: ROUND_TRIP, where: isPinned },
   quantity: COST,
-  sentence: (ratio, far, near) =>
-    `A request and its response take ${ratio} as long between the slowest pair of CPUs (${far.name}) as between the fastest (${near.name})`,
+  compares: (far, near) => ({
+    subject: 'A round trip through two rings',
+    where: `between the slowest pair of CPUs (${far.name})`,
+    than: `between the fastest (${near.name})`,
+  }),
   cause: 'Each direction waits for a cache-line transfer, and a longer path takes longer.',
   explains: isFartherApart,
 };
@@ -81,8 +84,7 @@ export const PINNING_GAIN: FindingSpec = {
   table: PLACEMENT_TABLE,
   of: { section: THROUGHPUT, where: ({ cell }) => cell.placement.policy === NEIGHBOURS },
   than: { where: ({ cell }) => cell.placement.policy === UNPINNED.policy },
-  sentence: (ratio, { name }) => `With pinned threads (${name}), a ring is ${ratio} as fast as with unpinned ones`,
-  absent: ({ name }) => `Pinning the threads (${name}) gives a ring no clear speedup`,
+  compares: ({ name }) => ({ change: `Pinning the threads (${name})`, of: 'a ring' }),
   cause: 'The scheduler places threads without knowing that they communicate.',
 };
 

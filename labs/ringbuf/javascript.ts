@@ -1,7 +1,9 @@
 /** The lab's first table is in WebAssembly, and some of its effects shrink or vanish in JavaScript. */
+
 import type { Named } from '../../src/lab/conclude/overview.ts';
 import { asPhrase } from '../../src/lab/conclude/workload-name.ts';
-import { clearGain, type Filter, type Findings, pick, statedValue } from '../../src/lab.ts';
+import { type Filter, type Findings, outcomeClause, pick, versus } from '../../src/lab.ts';
+import type { Change } from '../../src/results/text/outcome-clause.ts';
 import { directionBeyond, MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
 
 /** A finding holds in JavaScript too if its speedup there is more than a tie, and at least this share of that in WebAssembly. */
@@ -15,17 +17,14 @@ export function remarkOnJavaScript(found: Findings, of: Filter, than: Filter): s
   const share = found.relativeGain([js, jsBaseline], [wasm, wasmBaseline]);
   if (share === null || directionBeyond(share, 1 + found.floor) !== 'loss') return undefined;
 
-  const gain = clearGain(found, js, jsBaseline);
-  if (gain === undefined) return 'JavaScript shows no clear speedup';
-  const holds = gain.estimate > MAX_TIE_RATIO && share.estimate >= MIN_SHARE;
-  return holds ? undefined : `The speedup in JavaScript is only ${statedValue(gain)}`;
+  const outcome = versus(found, js, jsBaseline);
+  const holds = outcome?.kind === 'gain' && outcome.figure.estimate > MAX_TIE_RATIO && share.estimate >= MIN_SHARE;
+  if (outcome === undefined || holds) return undefined;
+  return outcomeClause(outcome, { setting: 'In JavaScript', change: 'that', of: 'it' });
 }
 
-/** Limits a sentence to WebAssembly if the case ran there. A simulation has no JavaScript to tell it from. */
-export function withBackend({ backend, simulated }: Named, sentence: string): string {
-  return backend === 'wasm' && !simulated ? `In WebAssembly, ${asPhrase(sentence)}` : sentence;
-}
-
-export function joinRemarks(...remarks: readonly (string | undefined)[]): string | undefined {
-  return remarks.filter(Boolean).join('. ') || undefined;
+/** Limits a finding to WebAssembly if the case ran there. A simulation has no JavaScript to tell it from. */
+export function inBackend({ backend, simulated }: Named, compared: Change): Change {
+  if (backend !== 'wasm' || simulated) return compared;
+  return { ...compared, setting: 'In WebAssembly', change: asPhrase(compared.change) };
 }

@@ -12,7 +12,8 @@ import {
   lacksPlaces,
   mostPerCpu,
   named,
-  outcomeText,
+  outcomeClause,
+  outcomeOf,
   type Params,
   pickAll,
   RATE,
@@ -22,9 +23,7 @@ import {
   type SummaryRow,
   type SweepContext,
   sectionFor,
-  statedValue,
   type TableSpec,
-  versus,
 } from '../../src/lab.ts';
 import { place } from '../../src/machine/placement.ts';
 import { FOR_MANY, isPlainObject, OBJECTS_OR_SIMULATED } from './subjects.ts';
@@ -164,13 +163,10 @@ function socketFigures(found: Findings): Figure[] {
 }
 
 function socketSentence([ratio]: readonly Figure[], found: Findings): string {
-  const [two, one] = socketPair(found);
-  const outcome = versus(found, two, one);
-  const isWithinError = outcome.kind === 'unclear' && two?.cell.simulated && ratio.estimate > 1;
-  const predicate = isWithinError
-    ? `takes ${statedValue(ratio)} as long as on one, which is within the simulation’s error`
-    : outcomeText(outcome, 'on one');
-  return `With ${counted(two?.cell.params.producers ?? 0, 'producer')} on two sockets, ${two?.cell.subject} ${predicate}`;
+  const outcome = outcomeOf(found.record, ratio);
+  const [{ params, subject }] = outcome.cases;
+  const setting = `With ${counted(params.producers, 'producer')}`;
+  return outcomeClause(outcome, { setting, subject, where: 'on two sockets', than: 'on one' });
 }
 
 export const PRODUCER_TABLE: TableSpec = {

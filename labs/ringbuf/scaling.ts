@@ -4,13 +4,13 @@ import {
   type Figure,
   type Findings,
   named,
-  outcomeText,
+  outcomeClause,
+  outcomeOf,
   outermost,
   pickAll,
   type SectionSpec,
   type SummaryRow,
   sectionFor,
-  versus,
 } from '../../src/lab.ts';
 import { OBJECTS_OR_SIMULATED, UNDER_MUTEX } from './subjects.ts';
 
@@ -54,9 +54,10 @@ function figures(found: Findings): Figure[] {
   return slower ? found.figure(faster, slower) : [];
 }
 
-function sentence(_: readonly Figure[], found: Findings): string {
+function sentence([ratio]: readonly Figure[], found: Findings): string {
   const [faster, slower] = ends(found);
   const shape = ({ cell: { params, threads } }: SummaryRow): string =>
     `${counted(params.producers, 'producer')} and ${counted(params.consumers, 'consumer')}${threads > found.cpus ? ' (oversubscribed)' : ''}`;
-  return `With ${shape(faster)}, ${faster.cell.subject} ${outcomeText(versus(found, faster, slower), `with ${shape(slower)}`)}`;
+  const compared = { setting: `With ${shape(faster)}`, subject: faster.cell.subject, than: `with ${shape(slower)}` };
+  return outcomeClause(outcomeOf(found.record, ratio), compared);
 }

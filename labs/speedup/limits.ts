@@ -1,7 +1,6 @@
 /** What limits the speedup of the Mandelbrot set: the CPUs, the sorts of CPU, and the division of the rows. */
 import {
   type Cell,
-  COST,
   counted,
   curveOf,
   type Findings,
@@ -10,11 +9,9 @@ import {
   type Statement,
   type SummaryRow,
   shortTimes,
-  statedValue,
   type Verdict,
   versus,
 } from '../../src/lab.ts';
-import { undecidedPredicate } from '../../src/results/text/undecided.ts';
 import { MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
 import { workShares } from '../../src/results/values/work-shares.ts';
 import { countOf, type Resource, resourcesOf, type Stage, stagesOf } from './stages.ts';
@@ -31,27 +28,17 @@ export const ONE_THREAD = {
 /** From this share of the ideal speedup on, the number of CPUs is the limit. */
 const MIN_LINEAR_EFFICIENCY = 0.9;
 
-export function wholeSpeedup({ figure, direction, undecided, of, than }: Verdict, found: Findings): Statement {
+export function wholeSpeedup({ figure, outcome, of, statement }: Verdict, found: Findings): Statement {
   const resources = resourcesOf(found, of);
   const cores = resources.length - countOf('sibling', resources);
   const slow = countOf('slow core', resources);
   const hardware = slow > 0 ? `${cores - slow} fast and ${counted(slow, 'slow core')}` : counted(cores, 'core');
   const isNotable = of.placement.pinned && (slow > 0 || resources.includes('sibling'));
   const threads = `${of.threads} threads${isNotable ? ` on ${hardware}` : ''}`;
-  if (undecided) return { sentence: `At the Mandelbrot set, ${threads} ${undecidedPredicate(undecided, 'one')}` };
-  if (direction === 'unclear') return { sentence: `${threads} are not clearly faster than one at the Mandelbrot set` };
-  if (direction === 'loss') {
-    const [many, one] = [of, than].map(({ id }) =>
-      pick(found, { section: PICTURE.section, where: ({ cell }) => cell.id === id }),
-    );
-    const [cost] = found.figure(many, one, {}, COST);
-    return {
-      sentence: `${threads} take ${statedValue(cost)} as long as one to compute the Mandelbrot set`,
-      figure: cost,
-    };
-  }
+  const stated = statement({ subject: 'Computing the Mandelbrot set', where: `with ${threads}`, than: 'with one' });
+  if (outcome.kind !== 'gain') return stated;
 
-  const sentence = `${threads} compute the Mandelbrot set ${statedValue(figure)} as fast as one`;
+  const { sentence } = stated;
   // The sentence gets a caveat of its own for a superlinear speedup.
   if ((figure.low ?? 0) > of.threads * (1 + found.floor)) return { sentence };
   const minLinear = MIN_LINEAR_EFFICIENCY * of.threads;
@@ -69,7 +56,7 @@ function limitByControl(found: Findings, { threads, backend }: Cell): string | u
   const reached = control && speedupText(found, control);
   if (reached === undefined) return undefined;
   const evidence = `threads that share no work reach ${reached}`;
-  if (versus(found, control, divided).kind === 'gain') return `Dividing the job costs speed: ${evidence}.`;
+  if (versus(found, control, divided)?.kind === 'gain') return `Dividing the job costs speed: ${evidence}.`;
   const isClose = (found.ratio(control, divided)?.high ?? Infinity) <= MAX_TIE_RATIO;
   return isClose ? `The CPUs are the limit: ${evidence}.` : undefined;
 }
@@ -91,9 +78,7 @@ export function remainingCpus({ figure, of }: Verdict, found: Findings): Stateme
     const from = stages[at].end;
     const added = end.cell.threads - from.cell.threads;
     const subject = pinned && adds !== 'mixed' ? counted(added, ADDED[adds]) : counted(added, 'more thread');
-    // An undecided outcome ends in a caveat, which nothing may follow in its sentence.
-    const followsCaveat = at > 0 && versus(found, from, stages[at - 1].end).undecided !== undefined;
-    return `${followsCaveat ? '.' : ';'} ${subject} ${effect(found, from, end, added === 1 ? 's' : '')}`;
+    return `; ${subject} ${effect(found, from, end, added === 1 ? 's' : '')}`;
   });
   const cores = counted(threads, later[0].adds === 'slow core' ? 'fast core' : 'core');
   const opening = pinned
@@ -116,12 +101,10 @@ const ADDED: Readonly<Record<Resource, string>> = {
 
 /** @param ending - that of a verb whose subject is the added CPUs. */
 function effect(found: Findings, from: SummaryRow, to: SummaryRow, ending: string): string {
-  const { kind, undecided } = versus(found, to, from);
+  const kind = versus(found, to, from)?.kind;
   if (kind === 'gain') return `raise${ending} it to ${speedupText(found, to)}`;
   if (kind === 'loss') return `lower${ending} it to ${speedupText(found, to)}`;
-  if (to.cell.simulated) return `put${ending} it at ${speedupText(found, to)}`;
-  if (undecided) return `${undecided.isInverted ? 'lost' : 'added'} ${undecided.factor}${undecided.caveat}`;
-  return `make${ending} no clear difference`;
+  return `${kind === 'equal' ? 'leave' : 'put'}${ending} it at ${speedupText(found, to)}`;
 }
 
 export function speedupText(found: Findings, row: SummaryRow): string | undefined {

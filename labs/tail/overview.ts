@@ -43,9 +43,7 @@ export const overview: OverviewSpec = {
       of: { params: { backups: 0 } },
       than: { where: ({ cell }) => cell.params.copyAfterUs > 0 },
       quantity: TAIL,
-      sentence: (ratio) => `Without hedging, the p99 latency is ${ratio} as high as with a copy after the p95`,
-      asTwoValues: (plain, hedged) =>
-        `The p99 latency is ${plain.value} without hedging, but ${hedged.value} with a copy after the p95`,
+      compares: () => ({ setting: 'Without hedging', subject: 'the p99 latency', than: 'with a copy after the p95' }),
       cause: 'The first reply counts, so a request is slow only if a server and its backup both are.',
       lacks: lackedPreciseTimer,
     },
@@ -54,9 +52,11 @@ export const overview: OverviewSpec = {
       of: { params: { waits: 1, fromSchedule: 1 } },
       than: { params: { waits: 1, fromSchedule: 0 } },
       quantity: TAIL,
-      sentence: (ratio) => `Corrected for coordinated omission, the p99 latency is ${ratio} as high as uncorrected`,
-      asTwoValues: (corrected, uncorrected) =>
-        `Corrected for coordinated omission, the p99 latency is ${corrected.value} instead of ${uncorrected.value}`,
+      compares: () => ({
+        setting: 'Corrected for coordinated omission',
+        subject: 'the p99 latency',
+        than: 'uncorrected',
+      }),
       cause: 'A client that waits for each reply sends nothing during the stall, and so omits the slow requests.',
     },
   ],

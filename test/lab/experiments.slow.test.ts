@@ -24,14 +24,13 @@ describe('named rows', () => {
 
   test('equal rows get no winner', async () => {
     const { headline } = await experiment(words('locks --subjects tas,clh'), () => 2000);
-    expect(headline).toMatch(/(tas|clh) is not clearly faster or slower than (tas|clh)/);
+    expect(headline).toMatch(/(tas|clh) (?:is about as fast as|may be [a-z ]+ than) (tas|clh)/);
   });
 
-  test('a difference within the noise floor is explained, and its backend is named', async () => {
+  test('a difference within the noise floor is none, and its backend is named', async () => {
     const record = await experiment(words('locks --subjects tas,futex'), (name) => (name === 'tas' ? 2000 : 2080));
     const screen = screenText(record);
-    expect(screen).toMatch(/\(in WebAssembly\), .*not clearly faster/);
-    expect(screen).toContain('The difference may be within the noise floor of 5.0 %.');
+    expect(screen).toMatch(/\(in WebAssembly\), .*about as fast/);
     expect(screen).not.toContain('import ');
   });
 

@@ -124,7 +124,6 @@ test('an interrupted run has findings only if every case has enough blocks', () 
 
 describe('an expected effect', () => {
   const [expected] = LAB.overview!.findings as FindingSpec[];
-  const absent = () => 'No gain';
   const others = ['A', 'B', 'C'].map((name) => ({ ...expected, than: 'clh', sentence: () => name }));
   const findingsFor = (record: LabResult, ...findings: FindingSpec[]) =>
     screenFindings(conclude({ ...LAB, overview: { tables: [TABLE], findings } }, record, subjects).overview);
@@ -135,25 +134,29 @@ describe('an expected effect', () => {
     expect(finding.cause).toBeUndefined();
   });
 
-  test.for([
-    { mcs: 100, sentence: /^No gain\.$/ },
-    { mcs: 50, sentence: /^Unexpectedly, with 2 threads, mcs is 2\.0x as fast as tas/ },
-  ])('keeps its place without its cause if mcs takes $mcs ns and tas 100', ({ mcs, sentence }) => {
-    const findings = findingsFor(runWith({ tas: 100, mcs, clh: 600 }), { ...expected, absent }, ...others);
-    expect(findings.map((finding) => finding.sentence)).toEqual(['A.', 'B.', expect.stringMatching(sentence)]);
+  test('that is absent keeps its place after the clear differences, without its cause', () => {
+    const findings = findingsFor(runWith({ tas: 100, mcs: 100, clh: 600 }), expected, ...others);
+    expect(findings.map(({ sentence }) => sentence)).toEqual(['A.', 'B.', expect.stringMatching(/about as fast/)]);
     expect(findings[2].cause).toBeUndefined();
   });
 
-  test('is not called absent if it is large but undecided', () => {
-    const [{ sentence }] = findingsFor(runWith({ tas: 100, mcs: 200, clh: 600 }, 'tas'), { ...expected, absent });
-    expect(sentence).toMatch(/2\.0x .* too noisy to decide\.$/);
+  test('that is reversed stays the headline, with the cause for that direction', () => {
+    const spec = { ...expected, oppositeCause: 'It queues.' };
+    const [{ sentence, cause }] = findingsFor(runWith({ tas: 100, mcs: 50, clh: 600 }), spec, ...others);
+    expect([claimIn(sentence), cause]).toEqual([['mcs', 'tas', 2], 'It queues.']);
   });
 
-  test('that is absent, and has no words of its own, displaces no confirmed finding', () => {
+  test('is not called absent if it is large but undecided', () => {
+    const [{ sentence }] = findingsFor(runWith({ tas: 100, mcs: 200, clh: 600 }, 'tas'), expected);
+    expect(sentence).toMatch(/tas may be faster than mcs/);
+  });
+
+  test('of a later finding that is absent displaces no clear difference', () => {
     const run = runWith({ tas: 100, mcs: 100, clh: 600 });
-    const sentences = (...rest: FindingSpec[]) => findingsFor(run, expected, ...rest).map(({ sentence }) => sentence);
-    expect(sentences(...others)).toEqual(['A.', 'B.', 'C.']);
-    expect(sentences(others[0])).toEqual(['A.', expect.stringContaining('tas is about as fast as mcs')]);
+    const sentences = (...rest: FindingSpec[]) =>
+      findingsFor(run, others[0], expected, ...rest).map(({ sentence }) => sentence);
+    expect(sentences(...others.slice(1))).toEqual(['A.', 'B.', 'C.']);
+    expect(sentences()).toEqual(['A.', expect.stringContaining('tas is about as fast as mcs')]);
   });
 
   test.for([

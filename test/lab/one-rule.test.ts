@@ -99,14 +99,14 @@ test('a gain over a sequential baseline names the workload and the threads of th
 
 test('the time of an algorithm is not given as that of the object', () => {
   const { sentence } = narrowed('counters', ['fetch-add', 'per-thread']).overview!.choice!;
-  expect(sentence).toMatch(/It was not measured.* per-thread was the fastest/);
+  expect(sentence).toMatch(/It was not measured.* per-thread \w+ \S+ \S+, which is faster than fetch-add in /);
 });
 
 test('the object is called the fastest row only if it clearly leads all others', async () => {
   const sentenceWith = async (rivalNs: number) =>
     (await withParam('insideNs=50', 'rwlocks', 'choosing-lock', 'rw-ticket', rivalNs)).overview?.choice?.sentence;
-  expect(await sentenceWith(400)).toMatch(/it tied with rw-/);
-  expect(await sentenceWith(196)).toContain('the fastest alternative, rw-ticket, is not clearly faster');
+  expect(await sentenceWith(400)).toMatch(/it is about as fast as rw-/);
+  expect(await sentenceWith(196)).toContain('it is about as fast as rw-ticket');
   expect(await sentenceWith(100)).toContain('2.0x as long as rw-ticket');
 });
 

@@ -45,16 +45,16 @@ test.for([
   ['only one row ahead of the baseline', [{ A: 100, B: 104, C: 106 }], 'C', ['1 A 1.1x C']],
   ['a baseline that ties', [{ A: 100, B: 104, C: 200 }], 'B', ['1 B']],
   ['a baseline that wins', [{ A: 100, B: 106, C: 200 }], 'A', ['1 A 1.1x B']],
-  ['a noisy lead', [{ A: 100, B: 150 }], undefined, ['1 A 1.5x B 95 0.75x 3.0x']],
-  ['a noisy lead over the baseline', [{ A: 100, B: 104, C: 150 }], 'C', ['1 A 1.5x C 95 0.75x 3.0x']],
-  ['a noisy lead of the baseline', [{ A: 100, B: 150 }], 'A', ['1 A 1.5x B 95 0.75x 3.0x']],
+  ['a noisy lead', [{ A: 100, B: 150 }], undefined, ['1 A B 0.75x 3.0x']],
+  ['a noisy lead over the baseline', [{ A: 100, B: 104, C: 150 }], 'C', ['1 A C 0.75x 3.0x']],
+  ['a noisy lead of the baseline', [{ A: 100, B: 150 }], 'A', ['1 A B 0.75x 3.0x']],
 ] as const)('the winner with %s', ([, points, baseline, expected]) => {
   expect(winners(points, baseline)).toEqual(expected);
 });
 
 test('a win, a tie and a noisy lead each keep their own point', () => {
   const points = [200, 104, 150].map((ns) => ({ A: 100, B: ns }));
-  expect(winners(points)).toEqual(['1 A 2.0x B', '2 A B', '3 A 1.5x B 95 0.75x 3.0x']);
+  expect(winners(points)).toEqual(['1 A 2.0x B', '2 A B', '3 A B 0.75x 3.0x']);
 });
 
 test('the interval of a win is labelled if a tie ends its sentence', () => {
@@ -99,17 +99,22 @@ test.for([
 });
 
 test.for([
-  [[104, 100], ['1 2 A']],
+  [[104, 100], ['A 2 1']],
   [[106, 100], ['A 1.1x 2 1']],
   [
     [200, 104, 100],
-    ['A 1.9x 2 1', ''],
+    ['A 1.9x 2 1', '3 2'],
+  ],
+  [
+    [200, 100, 106],
+    ['A 2.0x 2 1', '1.1x 3 2'],
   ],
   [[200, 106, 100], ['A 2.0x 3 1']],
   [[104, 100, 106], ['A 1.1x 2 3']],
 ] as const)('the effect of a parameter names the smallest value that ties with the best: %j', ([times, expected]) => {
   const curve = times.map((ns, at) => entrant('A', ns, at + 1));
-  expect(facts(effectOf(found, curve, 'dataLines', null)?.text)).toEqual(expected);
+  const { text, remark } = effectOf(found, curve, 'dataLines', null)!;
+  expect([text, remark ?? []].flat().flatMap(facts)).toEqual(expected);
 });
 
 test('more work that takes longer is no effect of a parameter', () => {
@@ -122,5 +127,5 @@ test('more work that takes longer is no effect of a parameter', () => {
     );
   expect([effectWith(100, 200), effectWith(100, 150)]).toEqual([undefined, undefined]);
   expect(facts(effectWith(200, 100)?.text)).toEqual(['A 2.0x 1 0']);
-  expect(facts(effectWith(100, 104)?.text)).toEqual(['0 1 A']);
+  expect(facts(effectWith(100, 104)?.text)).toEqual(['A 0 1']);
 });

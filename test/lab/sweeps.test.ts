@@ -14,7 +14,7 @@ function run(command: string, nsOf: (name: string, params: Params) => number): P
 function facts({ cells, headline }: LabResult, sentence: string = headline): string[] {
   const isFact = (word: string) => /^\d/.test(word) || cells.some(({ subject }) => subjectName(subject) === word);
   return sentence
-    .split(';')
+    .split(/;|\. /)
     .map((clause) => (clause.match(/\d[\d.]*\w|[\w-]+(\([\w-]*\))?/g) ?? []).filter(isFact).join(' '));
 }
 
@@ -130,7 +130,7 @@ describe('the effect of a parameter', () => {
   });
 
   test('has no ratio if there is none', async () => {
-    expect(facts(await locks({ tas: [1, 1.02] }))).toEqual(['1 2 tas']);
+    expect(facts(await locks({ tas: [1, 1.02] }))).toEqual(['tas 1 2']);
   });
 
   test('is given for each of two parameters', async () => {

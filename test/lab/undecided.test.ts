@@ -5,7 +5,7 @@ import { checkSeries } from '../../src/compare/selfcheck-series.ts';
 import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { Findings } from '../../src/lab/conclude/findings.ts';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
-import { outcomeText, versus } from '../../src/lab/conclude/pick.ts';
+import { versusClause } from '../../src/lab/conclude/pick.ts';
 import { medianOf } from '../../src/lab/conclude/quantities.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { statedClause } from '../../src/results/text/figure-text.ts';
@@ -50,9 +50,9 @@ describe('a series', () => {
 
   test('of two runs gives each run’s factor, however small, and no verdict', () => {
     const record = series(4, 9);
-    expect(factors(record.headline)).toEqual([6, 4, 9]);
+    expect(factors(record.headline)).toEqual([4, 9]);
     expect(directionOf(record, screenFindings(record.overview)[0].figure)).toBe('unclear');
-    expect(factors(series(0.9, 1.6).headline)).toEqual([1.2, 0.9, 1.6]);
+    expect(factors(series(0.9, 1.6).headline)).toEqual([0.9, 1.6]);
   });
 
   test('of identical code rarely gets a verdict, even if each process has one of two speeds', () => {
@@ -63,18 +63,18 @@ describe('a series', () => {
   });
 });
 
-describe('a large difference without a verdict has its factor and interval', () => {
+describe('a large difference without a verdict has its interval', () => {
   // The interval reaches a factor of 2 ** (2.571 / √5) = 2.22 to each side.
   const noisy = (ns: number) => ({ ns, noise: (block: number) => (block % 2 === 0 ? 2 : 0.5) });
-  const TWOFOLD = [2, 0.9, 4.4];
+  const TWOFOLD = [0.9, 4.4];
   const run = (speedup: number) => concludedFrom(planned, (name) => (name === 'tas' ? noisy(100) : 100 * speedup));
 
-  test('once in a finding, unlike a small one', () => {
+  test('once in a finding, like a small one', () => {
     const [large, small] = [run(2), run(1.2)].map((record) =>
       [record.headline, findingInterval(screenFindings(record.overview)[0], record)].map(factors),
     );
     expect(large).toEqual([TWOFOLD, []]);
-    expect(small).toEqual([[], [0.54, 2.7]]);
+    expect(small).toEqual([[0.54, 2.7], []]);
   });
 
   test('if the slower row comes first', () => {
@@ -84,11 +84,11 @@ describe('a large difference without a verdict has its factor and interval', () 
     const clauses = [
       statedClause(loss, cellsOf(record)),
       speedupClause(record, loss, 'mcs', 'tas'),
-      `mcs ${outcomeText(versus(found, mcs, tas), 'tas')}`,
+      versusClause(found, mcs, tas, { subject: 'mcs', than: 'tas' }),
     ];
     for (const clause of clauses) {
-      expect(factors(clause)).toEqual(TWOFOLD);
-      expect(clause).toMatch(/^tas .* fast as mcs|^mcs .* long as tas/);
+      expect(factors(clause)).toEqual([0.23, 1.1]);
+      expect(clause).toMatch(/^mcs may be slower than tas/);
     }
   });
 
@@ -96,7 +96,7 @@ describe('a large difference without a verdict has its factor and interval', () 
     const record = await experiment(['rwlocks', '--param', 'insideNs=1'], (name) =>
       name === 'rw-ticket' ? noisy(100) : 200,
     );
-    expect(factors(record.overview?.choice?.sentence)).toEqual(TWOFOLD);
+    expect(factors(record.overview?.choice?.sentence)).toEqual([0.23, 1.1]);
   });
 
   test('in a sweep, between rows and between values', async () => {

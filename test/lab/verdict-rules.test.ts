@@ -1,4 +1,5 @@
 /** The rules by which a lab's screen calls a row faster, tied or the cause, with an example on both sides of each boundary. */
+
 import { expect, test } from 'vitest';
 import { judge } from '../../src/course/predict/judge.ts';
 import { supportsCause } from '../../src/lab/conclude/causes.ts';
@@ -6,9 +7,10 @@ import { contestChoice } from '../../src/lab/conclude/contest-choice.ts';
 import { keepsUp } from '../../src/lab/conclude/experiment/rankings.ts';
 import { canAdvise } from '../../src/lab/conclude/interrupted.ts';
 import type { Placed } from '../../src/lab/conclude/overview-select.ts';
-import { clearGain, outcomeText, versus } from '../../src/lab/conclude/pick.ts';
+import { clearGain, versus } from '../../src/lab/conclude/pick.ts';
 import { type Count, type FindingSpec, type Findings, named } from '../../src/lab.ts';
 import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
+import { outcomeClause } from '../../src/results/text/outcome-clause.ts';
 import { speedupOf } from '../../src/results/values/contest.ts';
 import type { SummaryRow } from '../../src/results/values/summary.ts';
 import { exactRun, TABLE, type Times } from './exact-rows.ts';
@@ -28,16 +30,16 @@ test.for([
 
 test.for([
   [106, 'gain', 1.06, /^is 1.1x as fast/],
-  [104, 'unclear', 1.04, /^is about as fast/],
-  [100 / 1.04, 'unclear', 1.04, /^is about as fast/],
+  [104, 'equal', 1.04, /^is about as fast/],
+  [100 / 1.04, 'equal', 1 / 1.04, /^is about as fast/],
   [100 / 1.06, 'loss', 1.06, /^takes 1.1x as long/],
-  [[100, 1.24], 'unclear', 1, /^is about as fast/],
-  [[100, 1.26], 'unclear', 1, /^is not clearly/],
+  [[100, 1.24], 'equal', 1, /^is about as fast/],
+  [[100, 1.26], 'undecided', 1, /^may be faster or slower/],
 ] as const)('a row of 100 ns against one of %j: %s', ([mcs, kind, estimate, text]) => {
   const { found, rows } = exactRun({ tas: 100, mcs });
   const outcome = versus(found, rows.tas, rows.mcs);
   expect(outcome).toMatchObject({ kind, figure: { estimate: ratio(estimate) } });
-  expect(outcomeText(outcome, 'mcs')).toMatch(text);
+  expect(outcomeClause(outcome!, { subject: '', than: 'mcs' })).toMatch(text);
   expect(clearGain(found, rows.tas, rows.mcs) !== undefined).toBe(kind === 'gain');
 });
 
@@ -66,16 +68,16 @@ function sentencesOf(times: Times, ...findings: FindingSpec[]) {
 
 test.for([
   [106, /^gain/],
-  [104, /^absent/],
-  [[124, 1.3], /^absent/],
-  [[126, 1.3], /measured 1.3x/],
-  [[100 / 1.24, 1.3], /^absent/],
-  [[100 / 1.26, 1.3], /measured 1.3x/],
-  [100 / 1.06, /^Unexpectedly/],
+  [104, /tas is about as fast as mcs/],
+  [[110, 1.12], /tas is about as fast as mcs/],
+  [[110, 1.09], /tas may be faster than mcs \(1.0x to 1.2x/],
+  [[124, 1.3], /tas may be faster or slower than mcs/],
+  [[126, 1.3], /tas may be faster than mcs/],
+  [[100 / 1.24, 1.3], /tas may be faster or slower than mcs/],
+  [[100 / 1.26, 1.3], /tas may be slower than mcs/],
+  [100 / 1.06, /tas takes 1.1x as long as mcs/],
 ] as const)('the finding about 100 ns against %j is %s', ([mcs, sentence]) => {
-  expect(sentencesOf({ tas: 100, mcs }, { ...FINDING, absent: () => 'absent' })).toEqual([
-    expect.stringMatching(sentence),
-  ]);
+  expect(sentencesOf({ tas: 100, mcs }, FINDING)).toEqual([expect.stringMatching(sentence)]);
 });
 
 test.for([
@@ -94,10 +96,10 @@ function choiceAmong(times: Times, control?: string) {
 }
 
 test.for([
-  [110, /it was the fastest/, false],
-  [101, /it tied with mcs/, false],
-  [99, /mcs, is not clearly faster/, false],
-  [96, /mcs, is not clearly faster/, false],
+  [110, /it takes 100 ns, which is faster than mcs in JavaScript/, false],
+  [101, /about as fast as mcs/, false],
+  [99, /about as fast as mcs/, false],
+  [96, /about as fast as mcs/, false],
   [94, /as long as mcs/, true],
 ] as const)('the choice of 100 ns beside a row of %i', ([mcs, sentence, hasAlternative]) => {
   const { choice } = choiceAmong({ mcs }).overview!;

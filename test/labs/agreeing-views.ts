@@ -27,6 +27,8 @@ const labs = await findLabs();
 const NS_PER_UNIT: Record<string, number> = { ns: 1, µs: 1e3, ms: 1e6, s: 1e9 };
 const MILLIONS_PER_UNIT: Record<string, number> = { 'k/s': 1e-3, '/s': 1e-6 };
 const RATIO = /[\d.,]+x(?= as)/g;
+/** What an undecided comparison has in place of a factor. */
+const RANGE = / \([\d.,]+x [^)]*\)/g;
 /** These numbers come from the topology; hardware-answers.slow.test.ts checks them. */
 const CPU_COUNT = /\d+ (?:fast |slow |remote |more )?(?:core|SMT sibling)/g;
 
@@ -61,11 +63,8 @@ function expectFromTables(
   tables: readonly OverviewTable[],
   threads: number[],
 ) {
-  for (const ratio of sentence.match(RATIO)?.slice(0, 1) ?? []) {
-    // An undecided ratio below 1 is stated as its inverse.
-    const isInverted = sentence.includes('95 % CI') && figure!.estimate < 1;
-    const estimate = isInverted ? 1 / figure!.estimate : figure!.estimate;
-    expect(statedValue({ ...figure!, estimate }), sentence).toBe(ratio);
+  for (const ratio of sentence.replaceAll(RANGE, '').match(RATIO)?.slice(0, 1) ?? []) {
+    expect(statedValue(figure!), sentence).toBe(ratio);
     const [first, second = first] = figure!.cells;
     const isPrinted = tables.some(({ rows }) =>
       rows.some(({ cells, values }) => values[cells.indexOf(first)]?.replace('~', '') === ratio),
@@ -123,21 +122,14 @@ function withoutThroughputs(sentence: string, { cells }: Figure, tables: readonl
 }
 
 /** A sentence's further ratios have no figure, so they may compare any two rows. */
-function expectFromOneColumn(ratio: string, { heads, rows }: OverviewTable) {
+function expectFromOneColumn(ratio: string, tables: readonly OverviewTable[]) {
   const [least, most] = timesOf(ratio)!;
-  const follows = heads.some((_, column) => {
-    const times = rows.map(({ values }) => timesOf(values[column])).filter((time) => time !== undefined);
+  const columns = tables.flatMap(({ heads, rows }) => heads.map((_, at) => rows.map(({ values }) => values[at])));
+  const follows = columns.some((values) => {
+    const times = values.map(timesOf).filter((time) => time !== undefined);
     return times.some((fast) => times.some((slow) => least <= fast[1] / slow[0] && fast[0] / slow[1] <= most));
   });
   expect(follows, ratio).toBe(true);
-}
-
-/** The ring lab's finding on the lock has a second ratio, whose two times stand in a note. */
-function expectFromRoundTrips(clause: string, tables: readonly OverviewTable[]) {
-  const note = tables.flatMap(({ notes }) => notes).find((text) => text.includes('through textbook rings'))!;
-  const [textbook, lock] = note.match(/[\d.,]+ [nµm]s/g)!;
-  expect(clause).toContain(`: ${lock} instead of ${textbook}`);
-  expect(clause.startsWith('longer'), `${clause} ${note}`).toBe(timesOf(lock)![0] > timesOf(textbook)![0]);
 }
 
 function expectLongerIsFaster({ rows, barColumn, barQuantity, title }: OverviewTable) {
@@ -187,14 +179,13 @@ function expectOneChoice(record: LabResult) {
 
   const { rows: shown } = tables[choice.table!];
   const column = shown.map(({ cells }) => cells.indexOf(choice.cell)).find((at) => at >= 0)!;
-  // The cost may be stated against an algorithm for teaching, an unfair lock or an undecided lead. None is the alternative.
-  const undecided = shown.find(({ name }) => choice.sentence.includes(` ${name} measured `));
-  const rival = (undecided ?? shown.find(({ name }) => choice.sentence.endsWith(` ${name}.`)))?.cells[column];
+  // The cost may be stated against an algorithm for teaching or an unfair lock. Neither is the alternative.
+  const rival = shown.find(({ name }) => choice.sentence.endsWith(` ${name}.`))?.cells[column];
   const measured = summarize(record).flatMap(({ rows }) => rows);
   const [fastest, object, alternative] = [rival, choice.cell, choice.alternative?.cell].map((id) =>
     measured.find(({ cell }) => cell.id === id),
   );
-  const isPassedOver = fastest && (undecided || isForTeaching(fastest.cell) || isUnfair(fastest.cell));
+  const isPassedOver = fastest && (isForTeaching(fastest.cell) || isUnfair(fastest.cell));
   const gain = alternative && speedupOf(record, alternative, object!);
   const cost = isPassedOver ? speedupOf(record, fastest, object!) : gain;
   expectFromTables(choice.sentence, cost, tables, [threads]);
@@ -239,11 +230,10 @@ export function expectAgreement(record: LabResult) {
     }
     const cells = record.cells.filter(({ id }) => figure.cells.includes(id));
     const counts = cells.flatMap(({ threads, placement }) => [threads, new Set(placement.cpus).size]);
-    const [claim, latency] = sentence.split(/(?:, and a|, but a|\. A) request and its response take /);
-    const [, ...later] = claim.match(RATIO) ?? [];
-    for (const ratio of later) expectFromOneColumn(ratio, tables[table]);
-    expectFromTables(withoutThroughputs(claim, figure, tables), figure, tables, counts);
-    if (latency !== undefined) expectFromRoundTrips(latency, tables);
+    // No table has the ring lab's values in JavaScript.
+    const remarks = (finding.remarks ?? []).filter((remark) => !remark.startsWith('In JavaScript'));
+    for (const ratio of remarks.join(' ').replaceAll(RANGE, '').match(RATIO) ?? []) expectFromOneColumn(ratio, tables);
+    expectFromTables(withoutThroughputs(finding.sentence, figure, tables), figure, tables, counts);
     // One interval follows the sentence, so it must say which ratio it is for.
     const ratios = sentence.match(RATIO) ?? [];
     if (ratios.length > 1) expect(findingInterval(finding, record), sentence).toMatch(/^$|, for /);

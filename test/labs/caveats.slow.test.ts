@@ -73,11 +73,11 @@ test('a figure that equals the value in every trial has the same estimate as its
   expect(typicalFigure(row, 'readNs')).toBeNull();
 });
 
-test('a ratio whose confidence interval includes 1 gets no factor', () => {
+test('a ratio whose confidence interval includes 1 gets its range instead of a factor', () => {
   const noisy = (block: number) => (block % 2 === 0 ? 2 : 0.6);
   const record = runOf(ringbuf, ['stay-away'], ({ params }) => ({
     ns: 50,
     ...(params.pauses === 1 && { noise: noisy }),
   }));
-  expect(sentencesOf(record)).toMatch(/^spsc-cached is not clearly faster or slower with 32 pauses than with 1 pause/);
+  expect(sentencesOf(record)).toMatch(/^spsc-cached may be faster or slower with 32 pauses than with 1 pause/);
 });

@@ -102,7 +102,9 @@ describe.for(['locks', 'barriers', 'counters', 'rwlocks', 'structures', 'delegat
         choice?.sentence,
         choice?.alternative?.sentence,
       ];
-      expect(sentences.join('\n').match(/.*\dx as (?:fast|long|slow)(?![^;\n]*95 % CI).*/g) ?? []).toEqual([]);
+      expect(
+        sentences.join('\n').match(/.*(?<!x to )(?<![\d.])[\d.]+x as (?:fast|long|slow)(?!, which is within).*/g) ?? [],
+      ).toEqual([]);
     });
 
     test('an interrupted run without confidence intervals gives no advice', () => {

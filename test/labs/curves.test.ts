@@ -141,11 +141,11 @@ test.for(['locks', 'counters', 'barriers'])('each workload of %s has the threads
   }
 });
 
-test('with many threads, it is no surprise that ticket beats tas', () => {
+test('with many threads, the expectation that tas beats ticket is not stated', () => {
   const { record } = inventedScreen('locks', { ...LAPTOP, sections: ['threads'] }, (name, { threads }) =>
     name === 'tas' ? 25 * threads : 50,
   );
-  expect(record.overview.findings.map(findingText).join()).not.toContain('Unexpectedly');
+  expect(record.overview.findings.map(findingText).join()).not.toMatch(/tight loop, tas .* ticket/);
 });
 
 test('a simulation states the speedup with SMT siblings as its headline does', () => {

@@ -48,7 +48,7 @@ describe('speedup', () => {
   });
 
   test.for([
-    [0, 'make no clear difference'],
+    [0, 'leave it at 8.0x'],
     [-0.25, 'lower it to 6.0x'],
   ] as const)('reports siblings that each add %d', ([gain, effect]) => {
     const gains = USUAL.smt.gains.map((usual, rank) => (rank < 8 ? usual : gain));
@@ -57,7 +57,7 @@ describe('speedup', () => {
 
   test('credits nothing to siblings if the curve skips the last core', () => {
     const { text } = run({ ...USUAL.smt, choice: { threads: [1, 2, 16] } });
-    expect(text).toMatch(/16 threads on 8 cores compute the Mandelbrot set 10x as fast as one\..* CPUs are the limit/);
+    expect(text).toMatch(/is 10x as fast with 16 threads on 8 cores as with one\..* CPUs are the limit/);
     expect(text).not.toContain('siblings');
   });
 
@@ -80,7 +80,7 @@ describe('speedup', () => {
 
   test('holds the speedup over a plain loop against the number of CPUs', () => {
     const { text } = run({ shape: {}, gains: [1, 2] });
-    expect(text).toContain('3.0x as fast as one. 2 threads allow at most 2x');
+    expect(text).toContain('3.0x as fast with 2 threads as with one. 2 threads allow at most 2x');
     expect(text).not.toContain('nearly linear');
   });
 
@@ -111,12 +111,12 @@ describe('pinning', () => {
     inventedScreen('pinning', { ...machine, sections: ['ring', 'round-trip', 'independent'] }, timing);
 
   test.for([
-    ['smt', /no clear speedup or slowdown for independent work on 8 threads \(95 % CI 0\.8\d?x–1\.2x/, 'SMT pair'],
-    ['hybrid', /no clear speedup or slowdown for independent work on 6 threads/, 'slow cores'],
-    ['sockets', /slows down independent work on 16 threads: it takes 2\.0 µs, against 1\.0 µs/, 'far apart'],
+    ['smt', /(?:may make|hardly changes the speed of) independent work on 8 threads/, 'SMT pair'],
+    ['hybrid', /(?:may make|hardly changes the speed of) independent work on 6 threads/, 'slow cores'],
+    ['sockets', /makes independent work on 16 threads 2\.0x as slow/, 'far apart'],
   ] as const)('leads with pinned against unpinned: %s', ([name, independent, row]) => {
     const { record, text, tables } = run(USUAL[name]);
-    expect(record.headline).toBe('Pinning gives no clear speedup or slowdown for a round trip between 2 threads');
+    expect(record.headline).toBe('Pinning hardly changes the speed of a round trip between 2 threads');
     expect(text).toMatch(independent);
     expect(tables[1].rows.map(({ name }) => name)).toContain(row);
     expectAgreement(record);
@@ -128,7 +128,7 @@ describe('pinning', () => {
         placement.policy === 'none' ? { ns: 300, cpu: (rank) => cpus[rank % 2] } : 100,
       ).record.overview?.findings[0];
     expect(endingOn([0, 7])).toMatchObject({
-      sentence: 'Pinning pays for a round trip between 2 threads: it is 3.0x as fast as unpinned.',
+      sentence: 'Pinning makes a round trip between 2 threads 3.0x as fast.',
       cause: 'Unpinned, the threads ended 6 of 6 trials using a slow core.',
     });
     expect(endingOn([2, 3])).not.toHaveProperty('cause');
@@ -136,7 +136,7 @@ describe('pinning', () => {
 
   test('keeps to a CPU quota', () => {
     expect(run({ ...USUAL.smt, choice: { cpuQuota: 3 } }, () => 100).text).toContain(
-      'gains nothing for independent work on 3 threads',
+      'hardly changes the speed of independent work on 3 threads',
     );
   });
 
@@ -183,7 +183,7 @@ describe('latency', () => {
     );
     expect(text).toContain('A handoff between parked threads takes 100x as long as between spinning ones');
     expect(answerTo(record, 'methods')).toMatch(
-      /2\.0x as long as by compare-and-swap; on two cache lines, it is about as fast/,
+      /2\.0x as long as by compare-and-swap\. On two cache lines, it is about as fast/,
     );
     expectAgreement(record);
   });

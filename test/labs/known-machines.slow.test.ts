@@ -112,12 +112,7 @@ test('two locks are compared at each thread count', () => {
     [at('mcs', 2), at('mutex()', 2)],
     [at('mcs', 2), at('clh', 2)],
   ];
-  expect(pairs.map(([row, than]) => versus(found, row, than).kind)).toEqual([
-    'gain',
-    'loss',
-    'unclear',
-    'not measured',
-  ]);
+  expect(pairs.map(([row, than]) => versus(found, row, than)?.kind)).toEqual(['gain', 'loss', 'equal', undefined]);
 });
 
 test('slow cores are no serial part, and rule out equal shares', () => {

@@ -72,7 +72,7 @@ test.for(['quick', 'default'] as const)(
     expect(tables[0].rows.map(({ name }) => name)).toEqual(['ticket', 'tas', 'ttas', 'ttas-backoff', 'futex']);
     expect(text).toMatch(/ttas-backoff like ttas, backs off [█▌]+ 25 ns 1\.0 %/);
     expect(tables[1].rows[0]).toMatchObject({ name: 'ticket', values: ['500 µs', '90 %'] });
-    expect(text).toContain('the throughput is 10 M/s with tas, but only 2.0 k/s with ticket');
+    expect(text).toContain('ticket is far slower than the unfair spinlock tas: 2.0 k/s against 10 M/s');
     expect(text).toMatch(/backoff makes ttas 4\.0x as fast\. .* in only 1\.0 % .* ttas in 20 %\. One thread takes/);
   },
 );

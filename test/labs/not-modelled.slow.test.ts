@@ -30,7 +30,7 @@ describe('unpinned threads that never move', () => {
     };
     expect(unpinnedValues(real)).toMatch(/\d/);
     expect(unpinnedValues(simulated)).not.toMatch(/\d/);
-    expect(simulated.headline).not.toContain('pinned');
+    expect(simulated.headline).not.toMatch(/unpinned|Pinning/);
   });
 
   test('mark no prediction', async () => {

@@ -42,11 +42,11 @@ test.for([
 test('pinning is a finding only where it clearly helps, and a tie supports no advice', () => {
   const machine = { shape: {}, sections: laterSections };
   expect(inventedScreen('ringbuf', machine, byDistance(4)).text).toContain(
-    'With pinned threads (same L3), a ring is 4.0x as fast as with unpinned ones',
+    'Pinning the threads (same L3) makes a ring 4.0x as fast',
   );
-  expect(inventedScreen('ringbuf', machine, byDistance(1)).text).not.toMatch(/as with unpinned|Leave the threads/);
+  expect(inventedScreen('ringbuf', machine, byDistance(1)).text).not.toMatch(/makes a ring|Leave the threads/);
   expect(inventedScreen('ringbuf', { ...desktop, sections: laterSections }, byDistance(1)).text).toContain(
-    'take 3.0x as long between the slowest pair of CPUs (another L3)',
+    'takes 3.0x as long between the slowest pair of CPUs (another L3)',
   );
 });
 
@@ -61,7 +61,7 @@ test('a pair that could not be pinned has no row, and no advice rests on it', ()
 
 test.for([
   [40, 'With 15 producers, the ring without a lock is 5.0x as fast as one under a mutex.'],
-  [1000, 'Unexpectedly, with 16 threads, ring(mpmc-mutex) is 5.0x as fast as ring(mpmc-vyukov)'],
+  [1000, 'the ring without a lock takes 5.0x as long as one under a mutex'],
 ] as const)('producers are columns, with a finding for a lock-free ring of %d ns', ([lockFreeNs, sentence]) => {
   const { tables, text } = inventedScreen(
     'ringbuf',

@@ -94,9 +94,9 @@ test('the JavaScript table has the round trip, and keeps the condition of the fa
 });
 
 test.for([
-  [10, /^In WebAssembly, .* JavaScript shows no clear speedup/],
-  [12, /JavaScript is only 1\.2x/],
-  [25, /retry at once\.$/],
+  [10, /^In WebAssembly, .* In JavaScript, that hardly changes its speed/],
+  [12, /In JavaScript, that makes it 1\.2x as fast/],
+  [25, /3\.0x as fast\.$/],
 ] as const)('backoff that gains 3x in WebAssembly, against 10 and %i ns in JavaScript', ([atOnceNs, ending]) => {
   const { findings } = run({ shape: {} }, ['one-at-a-time', 'stay-away'], (subject, { params, backend }) => {
     if (subject !== 'spsc-cached') return 100;

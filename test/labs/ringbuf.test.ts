@@ -43,10 +43,10 @@ test('the page has the headline’s table, then the ladder of rings, and calls p
   expect(singles.headline).toContain('25x as fast as postMessage');
 });
 
-test('the headline is the gain over the textbook ring, however slow the padded ring is', () => {
+test('the headline is the gain over the textbook ring, and the loss from padding alone', () => {
   const times: Record<string, number> = { 'spsc-cached': 10, 'spsc-padded': 200 };
   const { headline } = runOf(['one-at-a-time'], ({ subject }) => times[subject.spec.name] ?? 20);
-  expect(headline).toMatch(/ 2\.0x as fast as the textbook ring\. Neither helps alone$/);
+  expect(headline).toMatch(/ 2\.0x as fast\. Padding alone makes it 10x as slow$/);
 });
 
 test('the column of batches names their size, and has the default capacity', () => {

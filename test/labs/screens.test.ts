@@ -26,27 +26,27 @@ function printed(record: LabResult, columns: number = 80, verbose: boolean = fal
 }
 
 const DECISIONS: Readonly<Record<string, RegExp>> = {
-  barriers: /sleeping early wins: the spinning barrier central takes \S+ as long .* use barrier\(\)/,
+  barriers: /the spinning barrier central takes \S+ as long .* use barrier\(\)/,
   batching: /at least \S+ µs of work per barrier/,
   counters: /cas-loop .* cas-backoff .* fetch-add .* striped .* backoff makes a CAS loop .* use counter\(\)/,
   delegation: /a mutex is 1\.4x as fast as flat combining.* use mutex\(\)/,
   'false-sharing': /4 bytes apart take \S+ as long as 64 bytes apart/,
-  ladder: /Starting a worker takes/,
-  latency: /takes 32 ns/,
+  ladder: /Starting a worker is far slower/,
+  latency: /\(32 ns one way\) takes/,
   'line-state': /6\.6x as long/,
   litmus: /store buffering 46 % .* store buffer for its cache line/,
-  locks: /M\/s with futex, but only \S+ k\/s with mcs-park.* must wake the next thread.* use mutex\(\)/,
+  locks: /mcs-park is far slower than futex.* k\/s against \S+ M\/s.* must wake the next thread.* use mutex\(\)/,
   numa: /one NUMA node/,
-  pinning:
-    /Pinning gives no clear speedup or slowdown for a round trip .* CI .* µs with both threads pinned on one CPU, but \d+ ns/,
+  pinning: /Pinning .* a round trip .* far slower with both threads pinned on one CPU .* µs against \d+ ns/,
   replication: /Raft on 4 threads that share 2 CPUs/,
   ringbuf:
-    /spsc-lamport .* spsc-padded .* spsc-cached .* backs off for .* as fast as the textbook ring.* 37x.* use ring\(\)/,
+    /spsc-lamport .* spsc-padded .* spsc-cached .* backs off for .* make a ring .* The fastest ring is .* 37x.* use ring\(\)/,
   rwlocks: /hazard is 3\.1x .* use rwlock\(\)/,
-  speedup: /Speedup by length of a unit .* 2 threads compute .* busiest thread does 8\d %.* use team\(\)/,
+  speedup:
+    /Speedup by length of a unit .* Mandelbrot set is \S+ as fast with 2 threads .* busiest thread does 8\d %.* use team\(\)/,
   structures: /ring\(mpmc-vyukov\) is 2\.0x .* use ring\(\)/,
   tail: /Without hedging.* coordinated omission/,
-  waiting: /A spinning thread notices a signal/,
+  waiting: /Waking a spinning thread is/,
 };
 
 test('every lab has an expected decision', () => {
@@ -68,7 +68,7 @@ test.for([...labs.keys()])('%s says what to do on one screen', (name) => {
   const answered = new Set(takeawaysOf(record).map(({ section }) => section));
   expect([...answered]).toEqual(record.sections.map(({ id }) => id));
   const prose = [screen.split('all tables and settings.')[1], ...record.overview.findings.map(findingText)];
-  expect(prose.join(' ').replaceAll(/\(95 % CI .*?\)/g, '')).not.toMatch(/\b0\.\d+x|\.\d\dx/);
+  expect(prose.join(' ').replaceAll(/\((?:95.% CI |[\d.]+x[ \n])[^)]*\)/g, '')).not.toMatch(/\b0\.\d+x|\.\d\dx/);
 });
 
 test('the stored recommendation keeps barrier() too, and --verbose has every table', () => {
@@ -91,6 +91,6 @@ test('a simulation recommends nothing within its own error', () => {
     return { ...cell, trials, simulated: true as const };
   });
   const { choice } = anew({ ...record, cells }).overview!;
-  expect(choice?.sentence).toContain('leads by less than the simulation’s error');
+  expect(choice?.sentence).toMatch(/may be slower than .* within the model’s error/);
   expect(choice?.alternative).toBeUndefined();
 });

@@ -34,40 +34,44 @@ describe('rings', () => {
   describe('the padded and cached ring is', () => {
     const timeOf = (time: Time, { subject }: Cell) => subject === 'spsc-cached' && time;
     inEachOutcome((time) => said(ladder, (cell) => timeOf(time, cell)), 'only when the ring seems full or empty', {
-      faster: /together make a ring 4\.0x as fast as the textbook ring\. Neither helps alone\./,
+      faster: /together make a ring 4\.0x as fast/,
       'slightly faster': /together make a ring 1\.1x as fast/,
-      equal: /give the textbook ring no clear speedup/,
-      slower: /Unexpectedly, with 2 threads, spsc-lamport is 4\.0x as fast as spsc-cached/,
-      'undecided, faster': /spsc-cached measured 1\.6x as fast as spsc-lamport/,
-      'undecided, slower': /spsc-lamport measured 1\.6x as fast as spsc-cached/,
+      equal: /together hardly change the speed of a ring/,
+      slower: /together make a ring 4\.0x as slow/,
+      'undecided, faster': /together may make a ring faster \(/,
+      'undecided, slower': /together may make a ring slower \(/,
     });
   });
 
   test.for<[Time, Time, string]>([
-    [9000, 1000, 'Neither helps alone.'],
-    [9000, { noisy: 800 }, 'Neither clearly helps alone.'],
-    [9000, 500, 'Alone, padding slows it down, and caching makes it 2.0x as fast.'],
-    [500, 1000, 'Alone, padding makes it 2.0x as fast, and caching does not clearly help.'],
+    [9000, 1000, 'Padding alone makes it 9.0x as slow. With both'],
+    [9000, 500, 'Padding alone makes it 9.0x as slow. Caching alone makes it 2.0x as fast.'],
+    [500, { noisy: 800 }, 'Padding alone makes it 2.0x as fast. With both'],
+    [1000, 4000, 'Padding alone hardly changes its speed. Caching alone makes it 4.0x as slow.'],
   ])('with padding at %o and caching at %o: %s', ([padded, packed, remark]) => {
     const times: Record<string, Time> = { 'spsc-cached': 250, 'spsc-padded': padded, 'spsc-cached-packed': packed };
-    expect(said(ladder, ({ subject }) => times[subject])).toContain(`4.0x as fast as the textbook ring. ${remark}`);
+    expect(said(ladder, ({ subject }) => times[subject])).toContain(`4.0x as fast. ${remark}`);
   });
 
   describe('with backoff, the cached ring is', () => {
     const run = runOf('ringbuf', MACHINES['two CPUs'], ['one-at-a-time', 'stay-away']);
     const timeOf = (time: Time, { subject, params }: Cell) => subject === 'spsc-cached' && params.pauses > 1 && time;
     inEachOutcome((time) => said(run, (cell) => timeOf(time, cell)), 'few items share', {
-      faster: /In WebAssembly, backoff makes spsc-cached 4\.0x as fast as when its threads retry at once\. A thread/,
+      faster: /backoff makes spsc-cached 4\.0x as fast/,
       'slightly faster': /backoff makes spsc-cached 1\.1x as fast/,
-      equal: /With backoff, spsc-cached is not clearly faster/,
-      slower: /Unexpectedly, .* spsc-cached is 4\.0x as fast with 1 pause as with 32 pauses/,
-      'undecided, faster': /spsc-cached measured 1\.6x as fast with 32 pauses/,
-      'undecided, slower': /spsc-cached measured 1\.6x as fast with 1 pause/,
+      equal: /backoff hardly changes the speed of spsc-cached/,
+      slower: /backoff makes spsc-cached 4\.0x as slow/,
+      'undecided, faster': /backoff may make spsc-cached faster \(/,
+      'undecided, slower': /backoff may make spsc-cached slower \(/,
     });
 
     test('slower than the textbook ring without it', () => {
-      const text = said(run, ({ subject, params }) => subject === 'spsc-cached' && (params.pauses > 1 ? 250 : 2000));
-      expect(text).toContain('Without backoff, the textbook ring is 2.0x as fast as spsc-cached.');
+      const timed = withTimes(run, ({ subject, params }) =>
+        subject !== 'spsc-cached' ? 1000 : params.pauses > 1 ? 250 : 2000,
+      );
+      expect(concludedAgain(timed).overview.findings[0].note).toBe(
+        'Without backoff, spsc-cached takes 2.0x as long as the textbook ring. The fastest ring is spsc-cached (4.0 M/s).',
+      );
     });
   });
 
@@ -99,7 +103,7 @@ describe('rings', () => {
   ])('a longer path explains $farNs ns far against 1,000 near: $hasCause', ({ farNs, hasCause }) => {
     const run = runOf('ringbuf', { shape: { l3PerNode: 2, coresPerL3: 2 } }, ['distance', 'distance-round-trip']);
     const text = said(run, ({ placement }) => placement.cpus.some((cpu) => Number(cpu) >= 2) && farNs);
-    expect(text).toMatch(/A request and its response take 3\.[03]x as long/);
+    expect(text).toMatch(/two rings takes 3\.[03]x as long/);
     expect(text.includes('a longer path')).toBe(hasCause);
   });
 });
@@ -115,10 +119,10 @@ describe('locks', () => {
     inEachOutcome((time) => said(run, ({ subject }) => subject === 'ttas-backoff' && time), 'many times in a row', {
       faster: /backoff makes ttas 4\.0x as fast/,
       'slightly faster': /backoff makes ttas 1\.1x as fast/,
-      equal: /backoff gives ttas no clear speedup/,
-      slower: /Unexpectedly, with 2 threads, ttas is 4\.0x as fast as ttas-backoff/,
-      'undecided, faster': /ttas-backoff measured 1\.6x as fast as ttas/,
-      'undecided, slower': /ttas measured 1\.6x as fast as ttas-backoff/,
+      equal: /backoff hardly changes the speed of ttas/,
+      slower: /backoff makes ttas 4\.0x as slow/,
+      'undecided, faster': /backoff may make ttas faster \(/,
+      'undecided, slower': /backoff may make ttas slower \(/,
     });
   });
 
@@ -127,7 +131,7 @@ describe('locks', () => {
     { ticket: 0.1, tas: 0.01, hasCause: false },
   ])('FIFO order explains a slow ticket lock with $ticket handoffs: $hasCause', ({ hasCause, ...shares }) => {
     const text = said(handoffs(quick, shares), ({ subject }) => subject === 'ticket' && 50_000);
-    expect(text).toContain('tas has 50x the throughput of ticket');
+    expect(text).toContain('ticket takes 50x as long as the unfair spinlock tas');
     expect(text.includes('A FIFO lock goes to the next thread')).toBe(hasCause);
   });
 
@@ -180,10 +184,10 @@ describe('false sharing', () => {
     inEachOutcome((time) => said(run, (cell) => isPaddedStore(cell) && time), 'only copy of its cache line', {
       faster: /stores 4 bytes apart take 4\.0x as long as 64 bytes apart.*at least 64 bytes apart/s,
       'slightly faster': /stores 4 bytes apart take 1\.1x as long.*costs little here/s,
-      equal: /stores 4 bytes apart are not clearly slower than 64 bytes apart.*no significant cost/s,
-      slower: /Unexpectedly, .* 4\.0x .*no cost here: at 4 bytes, plain stores are 4\.0x as fast/s,
-      'undecided, faster': /may be costly here: at 4 bytes, plain stores took 1\.6x as long/,
-      'undecided, slower': /no significant cost here: at 4 bytes, plain stores are not clearly slower/,
+      equal: /stores 4 bytes apart take about as long as 64 bytes apart.*stores take about as long/s,
+      slower: /stores 4 bytes apart are 4\.0x as fast.*At 4 bytes, plain stores are 4\.0x as fast/s,
+      'undecided, faster': /At 4 bytes, plain stores may be slower than/,
+      'undecided, slower': /At 4 bytes, plain stores may be faster than/,
     });
   });
 
@@ -202,10 +206,10 @@ describe('NUMA', () => {
     inEachOutcome((time) => said(run, (cell) => isNear(cell) && time), 'Each direction waits', {
       faster: /takes 4\.0x as long between sockets/,
       'slightly faster': /takes 1\.1x as long between sockets/,
-      equal: /is not clearly slower between sockets/,
+      equal: /takes about as long between sockets/,
       slower: /is 4\.0x as fast between sockets/,
-      'undecided, faster': /took 1\.6x as long between sockets/,
-      'undecided, slower': /is not clearly slower between sockets/,
+      'undecided, faster': /may be slower between sockets/,
+      'undecided, slower': /may be faster between sockets/,
     });
   });
 
@@ -214,10 +218,10 @@ describe('NUMA', () => {
     inEachOutcome((time) => said(run, (cell) => isLocal(cell) && time), 'cross the interconnect', {
       faster: /remote memory takes 4\.0x as long as from local/,
       'slightly faster': /remote memory takes 1\.1x as long as from local/,
-      equal: /remote memory is not clearly slower/,
-      slower: /local memory takes 4\.0x as long as from remote/,
-      'undecided, faster': /local memory measured 1\.6x as fast/,
-      'undecided, slower': /local memory took 1\.6x as long/,
+      equal: /remote memory takes about as long/,
+      slower: /remote memory is 4\.0x as fast as from local/,
+      'undecided, faster': /remote memory may be slower than/,
+      'undecided, slower': /remote memory may be faster than/,
     });
   });
 
@@ -226,10 +230,10 @@ describe('NUMA', () => {
     inEachOutcome((time) => said(run, (cell) => isLocal(cell) && time), 'through the interconnect', {
       faster: /local memory is 4\.0x as fast/,
       'slightly faster': /local memory is 1\.1x as fast/,
-      equal: /local memory is not clearly faster/,
+      equal: /local memory is about as fast/,
       slower: /local memory takes 4\.0x as long/,
-      'undecided, faster': /local memory measured 1\.6x as fast/,
-      'undecided, slower': /local memory took 1\.6x as long/,
+      'undecided, faster': /local memory may be faster than/,
+      'undecided, slower': /local memory may be slower than/,
     });
   });
 

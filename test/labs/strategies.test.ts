@@ -27,7 +27,7 @@ describe('the ring lab', () => {
       ['mpmc-mutex', '20 M/s'],
     ]);
     expect(tables[0].onScreen?.notes.join()).toMatch(/finds the ring full or empty backs off for/);
-    expect(record.headline).toMatch(/^In WebAssembly, padding and caching.* 4\.0x as fast as the textbook ring/);
+    expect(record.headline).toMatch(/^In WebAssembly, padding and caching.* 4\.0x as fast/);
   });
 
   test('shows the placements only if they differ', () => {

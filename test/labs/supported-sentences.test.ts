@@ -14,10 +14,10 @@ function textOf(lab: string, timing: Timing): string {
 }
 
 test.for([
-  ['locks', 'ticket', 'With 8 threads on 2 CPUs, the throughput is 10 M/s with tas, but only 20 k/s with ticket.'],
-  ['ringbuf', 'post-message', 'ring() passes 10 M/s, but postMessage only 20 k/s'],
+  ['locks', 'ticket', 'ticket is far slower than the unfair spinlock tas: 20 k/s against 10 M/s.'],
+  ['ringbuf', 'post-message', 'ring() is far faster than postMessage: 10 M/s against 20 k/s'],
   ['counters', 'fetch-add', 'striped is far faster than fetch-add: 10 M/s against 20 k/s'],
-  ['structures', 'map-futex', 'map-futex has a throughput of only 20 k/s'],
+  ['structures', 'map-futex', 'far faster than map-futex: 10 M/s against 20 k/s'],
 ])('%s gives a ratio of 500 as two values', ([lab, slow, sentence]) => {
   const { text } = inventedScreen(lab, TWO_CPUS, (name, { params }) =>
     name === slow && !params.thinkNs ? 50_000 : 100,
@@ -63,7 +63,7 @@ test('long notes displace neither the marks nor the scale of the bars', () => {
 });
 
 test.for<[string, Pick<DistanceEffect, 'slowdown' | 'isClear'>, RegExp]>([
-  ['a clear change', { slowdown: 3, isClear: true }, /the same, but spsc-padded took 3\.0x as long\.$/],
+  ['a clear change', { slowdown: 3, isClear: true }, /further apart, spsc-padded took 3\.0x as long\.$/],
   ['an unclear change', { slowdown: 3, isClear: false }, /^$/],
   ['no change', { slowdown: 1.1, isClear: false }, /about the same\.$/],
 ])('an equal ratio at the other distance, beside %s in its table', ([, change, expected]) => {

@@ -119,7 +119,7 @@ describe('barriers', () => {
     const aboutSleeping = findingsOf(run, () => 1000).filter((text) => /sleeping|Atomics\.wait/.test(text));
     expect(aboutSleeping).toEqual([
       expect.stringMatching(/sleeping at once adds less than 5\.0 µs/),
-      expect.stringMatching(/no clear speedup\.$/),
+      expect.stringMatching(/takes about as long as one that spins first\.$/),
     ]);
   });
 });
@@ -139,22 +139,18 @@ describe('counters', () => {
     [
       'faster',
       'slower',
-      /4\.0x as fast\. With 100 ns of think time between additions, cas-backoff is slower than cas-loop\. .* keeps the cache line/,
+      /4\.0x as fast\. With 100 ns of think time, cas-backoff takes 4\.0x as long as cas-loop\. .* keeps the cache line/,
     ],
     [
       'faster',
       'slightly faster',
-      /4\.0x as fast\. With 100 ns of think time between additions, cas-backoff gains little or nothing\./,
+      /4\.0x as fast\. With 100 ns of think time, cas-backoff is 1\.1x as fast as cas-loop\./,
     ],
-    [
-      'faster',
-      'faster',
-      /4\.0x as fast\. With 100 ns of think time between additions, cas-backoff is 4\.0x as fast as cas-loop\./,
-    ],
-    ['faster', 'undecided, faster', /4\.0x as fast\. In the tight loop, one thread keeps/],
-    ['equal', 'slower', /backoff gives a CAS loop no clear speedup\.$/],
-    ['slower', 'slower', /^Unexpectedly, with 2 threads \(tight loop\), cas-loop is 4\.0x as fast/],
-    ['undecided, faster', 'slower', /too noisy to decide\.$/],
+    ['faster', 'faster', /4\.0x as fast\. With 100 ns of think time, cas-backoff is 4\.0x as fast as cas-loop\./],
+    ['faster', 'undecided, faster', /4\.0x as fast\. .* cas-backoff may be faster than cas-loop/],
+    ['equal', 'slower', /backoff hardly changes the speed of a CAS loop\. .* 4\.0x as long/],
+    ['slower', 'slower', /backoff makes a CAS loop 4\.0x as slow/],
+    ['undecided, faster', 'slower', /backoff may make a CAS loop faster \(/],
   ] as const)('backoff is %s in a tight loop, and %s with think time', ([tight, thinking, expected]) => {
     expect(backoffFinding(0.01, OUTCOMES[tight], OUTCOMES[thinking])).toMatch(expected);
   });
@@ -194,7 +190,7 @@ describe('speedup', () => {
     ['faster', /is 4\.0x as fast as a static split/],
     ['equal', /is about as fast as a static split\.$/],
     ['slower', /takes 4\.0x as long as a static split\.$/],
-    ['undecided, faster', /measured 1\.6x as fast as a static split .* to decide\.$/],
+    ['undecided, faster', /may be faster than a static split \(.*\)\.$/],
   ] as const)('a shared index is %s on uneven work', ([outcome, expected]) => {
     const findings = findingsOf(run, ({ subject, threads }) => {
       if (threads === 1) return 2000;
@@ -236,7 +232,7 @@ describe('speedup', () => {
         subject === 'static-split' && threads === 3 ? 1400 : 2000 / Math.min(threads, 2),
       );
       expect(findings[1]).toMatch(
-        /3 threads on 2 CPUs, a static split takes 1\.4x as long as with 2, but a shared index is about/,
+        /3 threads on 2 CPUs, a static split takes 1\.4x as long as with 2\. A shared index is about/,
       );
     },
   );

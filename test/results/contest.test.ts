@@ -1,8 +1,8 @@
 /** Which row challenges a baseline, and whether it wins, with an example on both sides of each boundary. */
 import { expect, test } from 'vitest';
-import { undecidedOf } from '../../src/results/text/undecided.ts';
 import { contestOf } from '../../src/results/values/baseline-contest.ts';
 import { correctedRatio, directionBeyond, isClearGain, isOpenGain } from '../../src/results/values/contest.ts';
+import { isOpenDifference, outcomeBeyond } from '../../src/results/values/outcome.ts';
 import { exactRun, type Times } from '../lab/exact-rows.ts';
 
 const SPEEDUP = { cells: [], quantity: 'speed', unit: 'x' };
@@ -72,11 +72,11 @@ test('the best of five has the interval of a level of 99 %', () => {
 });
 
 test.for([
-  [1.24, undefined],
-  [1.26, false],
-  [1 / 1.24, undefined],
+  [1.24, false],
+  [1.26, true],
+  [1 / 1.24, false],
   [1 / 1.26, true],
-] as const)('an undecided ratio of %f is stated only beyond a tie, inverted: %s', ([estimate, isInverted]) => {
+] as const)('an undecided ratio of %f is news only beyond a tie: %s', ([estimate, isOpen]) => {
   const ratio = { ...SPEEDUP, estimate, low: 0.5, high: 2 };
-  expect(undecidedOf(ratio, new Map())?.isInverted).toBe(isInverted);
+  expect(isOpenDifference(outcomeBeyond(ratio, [], 1.05))).toBe(isOpen);
 });

@@ -28,7 +28,9 @@ test('a comparison names what tells its cells apart, and the backend where it is
   expect(said([mcs, ttas])).toBe('mcs is 2.0x as fast as ttas in WebAssembly');
   expect(said([mcs8, mcs])).toBe('mcs is 2.0x as fast with 8 threads as with 2 threads in WebAssembly');
   expect(said([mcsJs, mcs], { quantity: 'cost' })).toBe('mcs takes 2.0x as long in JavaScript as in WebAssembly');
-  expect(said([mcs, ttas], { quantity: 'p99' })).toBe('mcs has 2.0x the p99 latency of ttas in WebAssembly');
+  expect(said([mcs, ttas], { quantity: 'p99' })).toBe(
+    'the p99 latency of mcs is 2.0x as high as that of ttas in WebAssembly',
+  );
 });
 
 test('Jain’s index has three decimals', () => {
@@ -46,7 +48,7 @@ test('a simulated figure has no confidence interval', () => {
   const gain = figure([mcs, ttas]);
   expect([cells, simulated].map((own) => intervalText(gain, own))).toEqual(['95 % CI 1.90–2.10', '']);
   expect(figuresSentence([gain], simulated, 0.05)).toBe(
-    'mcs is 2.0x as fast as ttas in simulation, which is within the model’s error',
+    'mcs may be faster than ttas in simulation (2.0x as fast, which is within the model’s error)',
   );
 });
 

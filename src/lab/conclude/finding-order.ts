@@ -1,7 +1,6 @@
 /** Which findings about its tables a run states on the screen, and which it leaves to the report. */
 
 import type { Figure, Finding, TableFinding } from '../../results/format/schema.ts';
-import type { Direction } from '../../results/values/contest.ts';
 import type { Experiment, LabSpec } from '../spec.ts';
 import { failureFindings } from './experiment/failures.ts';
 import type { Focus } from './experiment/focus.ts';
@@ -47,20 +46,20 @@ export function findingsOfTables(found: Findings, lab: LabSpec, experiment: Expe
   return { ...orderDeclared(declared), contests: [], hasFailures: false };
 }
 
-/** The screen has the first that are decided or notable. If none is, it has the first, whose sentence says so. */
+/**
+ * The screen has the first clear differences, then open differences and equal values. The lab's first finding keeps its
+ * place if it is any of these. If none is, the screen has the first, whose sentence says so.
+ */
 export function orderDeclared(declared: readonly Weighed[]): OrderedFindings {
-  const ranked = sortedByOutcome(declared, ({ direction, keepsPlace }) => (keepsPlace ? 'gain' : direction));
-  const notable = ranked.filter(({ direction, isNotable }) => direction !== 'unclear' || isNotable);
-  const stated = notable.length === 0 ? ranked.slice(0, 1) : notable.slice(0, MAX_SCREEN_FINDINGS);
+  const { difference = [], equal = [], open = [], none = [] } = Object.groupBy(declared, ({ result }) => result);
+  const notable = [...difference, ...open, ...equal];
+  const firstChoices = [...new Set([...declared.slice(0, 1), ...notable])].filter((own) => notable.includes(own));
+  const chosen = notable.length === 0 ? none.slice(0, 1) : firstChoices.slice(0, MAX_SCREEN_FINDINGS);
+  const ranked = [...notable, ...none];
   return {
-    onScreen: sortedByOutcome(stated, ({ direction }) => direction).map(({ finding }) => finding),
-    others: ranked.filter((weighed) => !stated.includes(weighed)).map(({ finding }) => finding),
+    onScreen: ranked.filter((own) => chosen.includes(own)).map(({ finding }) => finding),
+    others: ranked.filter((own) => !chosen.includes(own)).map(({ finding }) => finding),
   };
-}
-
-function sortedByOutcome(declared: readonly Weighed[], outcomeOf: (weighed: Weighed) => Direction): Weighed[] {
-  const { gain = [], loss = [], unclear = [] } = Object.groupBy(declared, outcomeOf);
-  return [...gain, ...loss, ...unclear];
 }
 
 /** The findings about a user's experiment come first, and get the lab's cause for the same two cases. */
@@ -69,7 +68,7 @@ export function orderForExperiment(
   declared: readonly Weighed[],
   further: readonly TableFinding[],
 ): OrderedFindings {
-  const decided = orderDeclared(declared.filter(({ direction }) => direction !== 'unclear')).onScreen;
+  const decided = orderDeclared(declared.filter(({ result }) => result === 'difference')).onScreen;
   const warnings = orderDeclared(declared.filter(({ isWarning }) => isWarning)).onScreen;
   const candidates = onePerComparison([...main.toSpliced(1, 0, ...warnings), ...decided, ...further]);
   const all = onePerComparison([...candidates, ...declared.map(({ finding }) => finding)]);

@@ -3,10 +3,8 @@
 import type { Backend } from '../../contract.ts';
 import { isRankable } from '../../results/caveats/ranking-rule.ts';
 import type { Figure } from '../../results/format/schema.ts';
-import { statedValue } from '../../results/text/figure-text.ts';
-import { type Undecided, undecidedOf, undecidedPredicate } from '../../results/text/undecided.ts';
-import { cellsOf } from '../../results/text/words.ts';
-import { type Direction, directionOf, MAX_TIE_RATIO } from '../../results/values/contest.ts';
+import { type Compared, outcomeClause } from '../../results/text/outcome-clause.ts';
+import { type Outcome, outcomeOf } from '../../results/values/outcome.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
 import type { Findings, Rows } from './findings.ts';
 
@@ -46,40 +44,25 @@ export function pick(found: Findings, filter: Filter): SummaryRow | undefined {
   return rows.find(({ cell }) => isRankable(cell, found.record)) ?? rows[0];
 }
 
-/** `unclear`: the difference is within the noise, or the error of a simulation. A `figure` is that of the faster case over the slower. */
-export type Outcome =
-  | { readonly kind: Direction; readonly figure: Figure; readonly undecided?: Undecided }
-  | { readonly kind: 'not measured'; readonly figure?: undefined; readonly undecided?: undefined };
-
-/** What using `row` instead of `than` does. */
-export function versus(found: Findings, row: SummaryRow | undefined, than: SummaryRow | undefined): Outcome {
-  if (!row || !than) return { kind: 'not measured' };
-  const [[gain], [loss]] = [found.figure(row, than), found.figure(than, row)];
-  if (!gain || !loss) return { kind: 'not measured' };
-  const kind = directionOf(found.record, gain);
-  if (kind !== 'unclear') return { kind, figure: kind === 'gain' ? gain : loss };
-  const undecided = undecidedOf(gain, cellsOf(found.record));
-  return { kind, figure: gain.estimate >= 1 ? gain : loss, ...(undecided && { undecided }) };
+/** What using `row` instead of `than` does to the speed. Returns nothing unless the run can compare the two. */
+export function versus(
+  found: Findings,
+  row: SummaryRow | undefined,
+  than: SummaryRow | undefined,
+): Outcome | undefined {
+  const ratio = than && found.figure(row, than).at(0);
+  return ratio && outcomeOf(found.record, ratio);
 }
 
-/** The predicate of a sentence: `takes 3.0x as long as postMessage`. */
-export function outcomeText({ kind, figure, undecided }: Outcome, than: string): string {
-  if (kind === 'not measured') return `was not compared with ${than}`;
-  if (kind === 'gain') return `is ${statedValue(figure)} as fast as ${than}`;
-  if (kind === 'loss') return `takes ${statedValue(figure)} as long as ${than}`;
-  if (undecided) return undecidedPredicate(undecided, than);
-  const isClose = (figure.high ?? Infinity) <= MAX_TIE_RATIO;
-  return isClose ? `is about as fast as ${than}` : `is not clearly faster or slower than ${than}`;
-}
-
-/** A clause, such as `it ${outcomeText(outcome, than)}`, with the outcome that it states. */
-export type Clause = readonly [text: string, outcome: Outcome];
-
-/** Joins two clauses with "and" or "but". An undecided outcome ends in a caveat with a "but" of its own, so it gets its own sentence. */
-export function joinClauses([first, firstOutcome]: Clause, [second, secondOutcome]: Clause): string {
-  if (firstOutcome.undecided || secondOutcome.undecided)
-    return `${first}. ${second[0].toUpperCase()}${second.slice(1)}`;
-  return `${first}, ${firstOutcome.kind === secondOutcome.kind ? 'and' : 'but'} ${second}`;
+/** Words what using `row` instead of `than` does. Returns nothing unless the run can compare the two. */
+export function versusClause(
+  found: Findings,
+  row: SummaryRow | undefined,
+  than: SummaryRow | undefined,
+  compared: Compared,
+): string | undefined {
+  const outcome = versus(found, row, than);
+  return outcome && outcomeClause(outcome, compared);
 }
 
 /** For a sentence that is left out unless `row` gains. To word any other outcome, use `versus`. */
@@ -88,6 +71,6 @@ export function clearGain(
   row: SummaryRow | undefined,
   than: SummaryRow | undefined,
 ): Figure | undefined {
-  const { kind, figure } = versus(found, row, than);
-  return kind === 'gain' ? figure : undefined;
+  const outcome = versus(found, row, than);
+  return outcome?.kind === 'gain' ? outcome.figure : undefined;
 }

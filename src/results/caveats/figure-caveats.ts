@@ -35,9 +35,10 @@ export function superlinear(comparisons: readonly Comparison[]): string | null {
     .sort((a, b) => (b.figure.low ?? 0) - (a.figure.low ?? 0));
   if (worst === undefined) return null;
   const { threads } = worst.cell;
-  const isNoise = (worst.figure.low ?? 0) <= threads;
-  const cause = isNoise ? 'is noise' : 'means that the single thread was slowed down, or had less cache';
-  return `${threads} threads allow at most ${threads}x, so the excess ${cause}.`;
+  const limit = `${threads} threads allow at most ${threads}x`;
+  const { low } = worst.figure;
+  if (low !== null && low <= threads) return `${limit}, and the confidence interval includes that value.`;
+  return `${limit}, so the single thread may have been slowed down, or had less cache.`;
 }
 
 /** Findings show two digits, and "2.0x" has no excess to explain. */

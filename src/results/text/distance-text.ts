@@ -7,6 +7,7 @@ import { sum } from '../../stats/sum.ts';
 import type { DistanceEffect, LabResult } from '../format/schema.ts';
 import { isSeries } from '../format/series-trial.ts';
 import { MAX_TIE_RATIO } from '../values/contest.ts';
+import { factorOf } from '../values/outcome.ts';
 import {
   controlCpus,
   distinctRoundTrips,
@@ -85,27 +86,26 @@ export function otherDistanceRatio({ distance, overview }: LabResult): string | 
   const { roundTripNs: otherNs, headlineRatio, effects } = overview.otherDistance ?? {};
   const first = screenFindings(overview).at(0);
   if (!distance || !otherNs || !headlineRatio || !first || isLargeRatio(first.figure)) return null;
-  const lead = `While the CPUs were ${directionText([otherNs], distance.roundTripNs)}, the ratio was about`;
+  const moved = `While the CPUs were ${directionText([otherNs], distance.roundTripNs)}`;
+  const lead = `${moved}, the ratio was about`;
   const { estimate } = first.figure;
   if (factorOf(headlineRatio / estimate) >= MIN_CHANGE)
     return `${lead} ${shortTimes(headlineRatio)} instead of ${shortTimes(estimate)}.`;
 
-  // A reader takes "the same" for the whole table.
+  // The ratio is the same, but the values of its table may have changed.
   const values = effects?.values ?? [];
   const changeOf = ({ slowdown = Infinity }: DistanceEffect): number => factorOf(slowdown);
   const [largest] = values.filter(({ isClear }) => isClear).sort((a, b) => changeOf(b) - changeOf(a));
-  if (largest !== undefined) return `${lead} the same, but ${changeText(largest, otherNs > distance.roundTripNs)}.`;
+  if (largest !== undefined) return `${moved}, ${changeText(largest, otherNs > distance.roundTripNs)}.`;
   return values.length > 0 && values.every((own) => changeOf(own) <= MAX_TIE_RATIO) ? `${lead} the same.` : null;
 }
 
 function changeText({ name, workload, slowdown = 1 }: DistanceEffect, isFar: boolean): string {
   const factor = shortTimes(factorOf(slowdown));
   const change = slowdown > 1 === isFar ? `took ${factor} as long` : `was ${factor} as fast`;
-  return workload === undefined ? `${name} ${change}` : `${name} ${change} in “${workload}”`;
-}
-
-function factorOf(ratio: number): number {
-  return Math.max(ratio, 1 / ratio);
+  // The name of a row may be a list, such as `round trip, 2 threads`.
+  const subject = name.includes(' ') ? `“${name}”` : name;
+  return workload === undefined ? `${subject} ${change}` : `${subject} (${workload}) ${change}`;
 }
 
 function directionText(otherNs: readonly number[], reportedNs: number): string {

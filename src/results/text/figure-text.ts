@@ -12,16 +12,16 @@ import {
   times,
   twoDigits,
 } from '../../io/quantity.ts';
-import { judge } from '../../stats/verdict.ts';
 import { modelMargin } from '../caveats/model-error.ts';
 import { ASSUMED_FLOOR } from '../caveats/noise-floor.ts';
 import type { Cell, Figure } from '../format/schema.ts';
+import { inverseOf, isDifference, outcomeBeyond } from '../values/outcome.ts';
 import { isLargeRatio, twoTimesClause } from './large-ratio.ts';
+import { outcomeClause, type Rivals } from './outcome-clause.ts';
 import { paramText } from './param-text.ts';
 import { bracketed, labelOf } from './row-label.ts';
 import { backendName } from './series-style.ts';
 import { subjectName } from './subject-name.ts';
-import { undecidedOf } from './undecided.ts';
 
 export type Cells = ReadonlyMap<string, Cell>;
 
@@ -79,24 +79,30 @@ export function statedValue(figure: Figure): string {
 }
 
 /**
- * `figureClause` for prose: two digits, and the two cases in the order that makes the factor at least 1. A ratio that the
- * tables mark as inconclusive gets a factor only if that is large.
+ * `figureClause` for prose: two digits, and the two cases in the order that makes the factor of a clear difference exceed 1.
  *
  * @param floor - the run's noise floor.
  * @param margin - a simulation's margin for this ratio. Absent: the usual one for its first case.
  */
 export function statedClause(figure: Figure, cells: Cells, floor: number = ASSUMED_FLOOR, margin?: number): string {
-  const { estimate, low, high, label, cells: ids } = figure;
-  if (label !== undefined || ids.length !== 2) return figureClause(figure, cells, statedValue(figure));
-  const verdict = judge({ estimate, low: low ?? 0, high: high ?? Number.POSITIVE_INFINITY }, floor);
-  if (verdict === 'same') return figureClause(figure, cells, 'about');
-  if (verdict === 'inconclusive') return inconclusiveClause(figure, cells);
-  if (isLargeRatio(figure) && figure.quantity in VERBS) return timesClause(figure, cells);
-  const ordered = estimate < 1 ? { ...figure, cells: ids.toReversed(), estimate: 1 / estimate } : figure;
-  if (statedValue(ordered) === shortTimes(1)) return figureClause(ordered, cells, 'about');
-  const cell = cells.get(ids[0]);
-  const isWithinError = cell?.simulated && Math.max(low ?? 0, 1 / (high ?? Infinity)) <= (margin ?? modelMargin(cell));
-  return `${figureClause(ordered, cells, statedValue(ordered))}${isWithinError ? ', which is within the model’s error' : ''}`;
+  const cases = figure.cells.flatMap((id) => cells.get(id) ?? []);
+  if (figure.label !== undefined || cases.length !== 2) return figureClause(figure, cells, statedValue(figure));
+  const ownMargin = cases[0].simulated ? (margin ?? modelMargin(cases[0])) : 1 + floor;
+  const measured = outcomeBeyond(figure, cases, ownMargin);
+  if (isDifference(measured) && isLargeRatio(figure) && figure.quantity in VERBS) return timesClause(figure, cells);
+  const outcome = measured.kind === 'loss' ? outcomeBeyond(inverseOf(figure), cases.toReversed(), ownMargin) : measured;
+  const rivals = rivalsOf(figure, outcome.cases);
+  return outcomeClause(outcome, { ...rivals, than: rivals.than + inBackend(figure, cells) });
+}
+
+/** Names two cases by what tells them apart. */
+export function rivalsOf(figure: Figure, [cell, than]: readonly Cell[]): Rivals {
+  const [name, other] = namesOf(cell, than);
+  const isSpeed = figure.quantity in VERBS;
+  const subject = isSpeed ? asNoun(name, cell) : `the ${quantityName(figure)} of ${asNoun(name, cell)}`;
+  if (name !== other) return { subject, than: `${isSpeed ? '' : 'that of '}${asNoun(other, than)}` };
+  const [where, elsewhere] = differing(cell, than);
+  return { subject, where, than: elsewhere };
 }
 
 function timesClause(figure: Figure, cells: Cells): string {
@@ -106,23 +112,6 @@ function timesClause(figure: Figure, cells: Cells): string {
   const cases = pair.map((cell, at) => ({ cell, name: asNoun(names[at], cell), setting: settings[at] }));
   const backend = inBackend(figure, cells).trim();
   return backend === '' ? twoTimesClause(cases) : `${twoTimesClause(cases)} (${backend})`;
-}
-
-function inconclusiveClause(figure: Figure, cells: Cells): string {
-  const [cell, than] = figure.cells.map((id) => cells.get(id));
-  if (cell === undefined || than === undefined) return `${figureName(figure, cells)}: inconclusive`;
-  const undecided = undecidedOf(figure, cells);
-  if (undecided) {
-    const ordered = undecided.isInverted ? { ...figure, cells: figure.cells.toReversed() } : figure;
-    return figureClause(ordered, cells, undecided.factor, 'past') + undecided.caveat;
-  }
-  if (figure.low === null && figure.high === null)
-    return `${figureName(figure, cells)}: too few trials for a confidence interval`;
-  const predicate =
-    figure.quantity in VERBS
-      ? 'is not clearly faster or slower'
-      : `has no clearly higher or lower ${quantityName(figure)}`;
-  return comparisonClause([cell, than], predicate, { other: 'than', same: 'than' }) + inBackend(figure, cells);
 }
 
 /** For tables: `spsc-cached / ringbuf-js`, `futex: 8 threads / 2 threads`, with the backend where it is one. */
@@ -159,30 +148,22 @@ function quantityName({ quantity }: Figure): string {
   return QUANTITIES[quantity] ?? quantity.replaceAll('-', ' ');
 }
 
-/** The present states a verdict, and the past only a measurement. */
-type Tense = 'present' | 'past';
-
-const VERBS: Readonly<Record<string, readonly [verb: Record<Tense, string>, link: string]>> = {
-  speed: [{ present: 'is', past: 'measured' }, 'as fast'],
-  cost: [{ present: 'takes', past: 'took' }, 'as long'],
+const VERBS: Readonly<Record<string, readonly [verb: string, link: string]>> = {
+  speed: ['is', 'as fast'],
+  cost: ['takes', 'as long'],
 };
 
 /** As a clause: `spsc-cached is 4.02x as fast as ringbuf-js in JavaScript`, `futex is 0.95x as fast with 8 threads as with 2 threads`. */
-export function figureClause(
-  figure: Figure,
-  cells: Cells,
-  value: string = figureValue(figure),
-  tense: Tense = 'present',
-): string {
+export function figureClause(figure: Figure, cells: Cells, value: string = figureValue(figure)): string {
   const [cell, than] = figure.cells.map((id) => cells.get(id));
   const where = inBackend(figure, cells);
   if (figure.label !== undefined || cell === undefined || than === undefined) {
     const what = figure.label !== undefined || figure.quantity in VERBS ? '' : `, ${quantityName(figure)}`;
     return `${figureName(figure, cells)}${what}: ${value}`;
   }
-  const [verb, link] = VERBS[figure.quantity] ?? [{ present: 'has', past: 'had' }, `the ${quantityName(figure)}`];
+  const [verb, link] = VERBS[figure.quantity] ?? ['has', `the ${quantityName(figure)}`];
   const joints = { other: figure.quantity in VERBS ? 'as' : 'of', same: 'as' };
-  return comparisonClause([cell, than], `${verb[tense]} ${value} ${link}`, joints) + where;
+  return comparisonClause([cell, than], `${verb} ${value} ${link}`, joints) + where;
 }
 
 /** @param joints - the word before another algorithm, and before the same one in another case. */

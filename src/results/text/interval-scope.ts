@@ -3,12 +3,10 @@ import { CI, formatInterval, shortTimes, twoDigits } from '../../io/quantity.ts'
 import { isSimulated } from '../caveats/model-error.ts';
 import type { Cell, Finding, LabResult } from '../format/schema.ts';
 import { isSeries } from '../format/series-trial.ts';
-import { directionOf } from '../values/contest.ts';
+import { outcomeOf } from '../values/outcome.ts';
 import { statedValue } from './figure-text.ts';
 import { findingText, restsOnTable, withAside } from './finding-text.ts';
 import { isLargeRatio } from './large-ratio.ts';
-import { undecidedOf } from './undecided.ts';
-import { cellsOf } from './words.ts';
 
 export function intervalScope(cells: readonly Cell[]): string {
   return cells.some(isSeries) ? 'across these runs' : 'within this run';
@@ -40,7 +38,7 @@ function ratioInterval(finding: Finding, record: LabResult, label: string = CI):
   const { low, high, unit } = figure;
   if (isLargeRatio(figure)) return '';
   if (unit !== 'x' || low === null || high === null || twoDigits(low) === twoDigits(high)) return '';
-  // The words for a large but undecided ratio include its interval.
-  if (directionOf(record, figure) === 'unclear' && undecidedOf(figure, cellsOf(record))) return '';
+  // The words for an undecided ratio include its interval.
+  if (outcomeOf(record, figure).kind === 'undecided') return '';
   return formatInterval({ low, high }, { format: shortTimes, label });
 }

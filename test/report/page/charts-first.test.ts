@@ -32,7 +32,7 @@ test('a section has no open chart if it has no finding, or if a table has shown 
   const parts = sectionParts(record, summaries, views, null, new FirstMention([]));
   const [shorter, fold] = [parts.at(-1)?.content, parts.at(-1)?.folds].map((part) => html`${part}`.text);
   const undecided = record.overview.findings.filter(
-    ({ section, sentence }) => section && /not clearly faster/.test(sentence),
+    ({ section, sentence }) => section && /^[^.;]* (?:may be|about as) /.test(sentence),
   );
   expect(undecided.length).toBeGreaterThan(0);
   for (const { section } of undecided) expect(fold).toContain(`<div id="s-${section}" class="brief">`);

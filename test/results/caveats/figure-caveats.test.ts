@@ -15,9 +15,10 @@ function textOf(figure: Partial<Figure>, baseline: Partial<Cell> = {}): string {
   return findingText(statementOf({ ...sample, cells }, 'It scales', [{ ...SPEEDUP, ...figure }]));
 }
 
-test('a speedup above the number of threads is noise only if its interval includes that number', () => {
-  expect(textOf({})).toContain('. 2 threads allow at most 2x, so the excess is noise.');
-  expect(textOf({ low: 2.1 })).toContain('the single thread was slowed down');
+test('a speedup above the number of threads says whether its interval includes that number', () => {
+  expect(textOf({})).toContain('. 2 threads allow at most 2x, and the confidence interval includes that value.');
+  expect(textOf({ low: 2.1 })).toContain('the single thread may have been slowed down');
+  expect(textOf({ low: null, high: null })).not.toMatch(/noise|interval/);
 });
 
 test.for<[string, Partial<Figure>, Partial<Cell>]>([

@@ -1,9 +1,7 @@
-/** What a swept parameter changes for one row. */
-import { statedValue } from '../../../results/text/figure-text.ts';
-import { paramRange, paramText } from '../../../results/text/param-text.ts';
+import { outcomeClause } from '../../../results/text/outcome-clause.ts';
+import { paramText } from '../../../results/text/param-text.ts';
 import { sweepValue } from '../../../results/text/row-label.ts';
-import { undecidedOf, undecidedPredicate } from '../../../results/text/undecided.ts';
-import { cellsOf } from '../../../results/text/words.ts';
+import { isOpenDifference, outcomeOf } from '../../../results/values/outcome.ts';
 import { keepsUp, speedup } from '../experiment/rankings.ts';
 import type { Findings } from '../findings.ts';
 import { speedOf } from '../overview-values.ts';
@@ -31,21 +29,21 @@ export function effectOf(
   const figure = speedup(found, best, slowest);
   if (figure === undefined) return undefined;
 
-  const isClear = beats(found, best, slowest);
-  const undecided = undecidedOf(figure, cellsOf(found.record));
+  const outcome = outcomeOf(found.record, figure);
   const hasLessWork = isWork(found, axis) && valueAt(best) < valueAt(slowest);
-  if (hasLessWork && (isClear || undecided)) return undefined;
+  if (hasLessWork && (outcome.kind === 'gain' || isOpenDifference(outcome))) return undefined;
 
-  const [at, than] = [best, slowest].map((entry) => paramText(axis, valueAt(entry)));
+  const withValue = (entry: Entrant): string => `with ${paramText(axis, valueAt(entry))}`;
   const fixed = otherAxis === null ? '' : ` (${paramText(otherAxis, valueAt(best, otherAxis))})`;
-  const range = paramRange(axis, valueAt(ascending[0]), valueAt(ascending[ascending.length - 1]));
-  const levelsOff = valueAt(best) > valueAt(slowest) && best !== ascending.at(-1);
-  const effect = `${best.name} is ${statedValue(figure)} as fast with ${at} as with ${than}${fixed}`;
-  if (isClear) return { text: `${effect}${levelsOff ? '; larger values gain nothing clear' : ''}`, figure };
-  const text = undecided
-    ? `With ${at}${fixed}, ${best.name} ${undecidedPredicate(undecided, `with ${than}`)}`
-    : `With ${range}, the speed of ${best.name} does not clearly change${fixed}`;
-  return { text, figure };
+  const text = outcomeClause(outcome, { subject: best.name, where: withValue(best), than: withValue(slowest) + fixed });
+  // Beyond the best value, the speed may level off or fall again.
+  const worstLarger = slower.findLast((entry) => valueAt(entry) > valueAt(best)) ?? fastest;
+  const hasLargerValues =
+    outcome.kind === 'gain' && valueAt(slowest) < valueAt(best) && valueAt(best) < valueAt(worstLarger);
+  const beyond = hasLargerValues ? speedup(found, worstLarger, best) : undefined;
+  if (beyond === undefined) return { text, figure };
+  const rest = { subject: 'It', where: withValue(worstLarger), than: withValue(best) };
+  return { text, remark: outcomeClause(outcomeOf(found.record, beyond), rest), figure };
 }
 
 export function isWork({ record }: Findings, param: string): boolean {

@@ -3,9 +3,9 @@
 import { listedUpTo } from '../../../io/counted.ts';
 import type { Figure } from '../../../results/format/schema.ts';
 import { statedValue } from '../../../results/text/figure-text.ts';
-import { undecidedOf, undecidedPredicate } from '../../../results/text/undecided.ts';
-import { cellsOf } from '../../../results/text/words.ts';
+import { outcomeClause } from '../../../results/text/outcome-clause.ts';
 import { isClearGain } from '../../../results/values/contest.ts';
+import { isOpenDifference, outcomeOf } from '../../../results/values/outcome.ts';
 import { keepsUp, speedup } from '../experiment/rankings.ts';
 import type { Findings } from '../findings.ts';
 import { type Entrant, type Point, placeText, rangesOf, type SweepStatement } from './points.ts';
@@ -19,7 +19,7 @@ interface Lead {
 }
 
 interface UndecidedLead extends Lead {
-  readonly predicate: string;
+  readonly clause: string;
 }
 
 /**
@@ -37,7 +37,7 @@ export function whoWinsWhere(found: Findings, points: readonly Point[]): SweepSt
   const where = (chosen: readonly Point[]): string => placeText(chosen, points, found.record);
   const clause = (own: readonly Lead[]): string => `${where(own.map(({ point }) => point))}, ${winText(own, wins)}`;
   const measured = largestOfEachRow(undecided).map((lead) =>
-    statement(`${where([lead.point])}, ${lead.name} ${lead.predicate}`, [lead]),
+    statement(`${where([lead.point])}, ${lead.clause}`, [lead]),
   );
 
   if (first === undefined) {
@@ -137,9 +137,10 @@ function undecidedLead(found: Findings, point: Point): UndecidedLead | undefined
   const { ranking, baseline } = point;
   const [fastest, runnerUp] = ranking;
   const lead = leadOf(found, point, fastest, baseline && baseline !== fastest ? baseline : runnerUp).at(0);
-  if (lead === undefined || isClearGain(found.record, lead.figure)) return undefined;
-  const undecided = undecidedOf(lead.figure, cellsOf(found.record));
-  return undecided && { ...lead, predicate: undecidedPredicate(undecided, lead.rival) };
+  if (lead === undefined) return undefined;
+  const outcome = outcomeOf(found.record, lead.figure);
+  if (!isOpenDifference(outcome)) return undefined;
+  return { ...lead, clause: outcomeClause(outcome, { subject: lead.name, than: lead.rival }) };
 }
 
 function largestOfEachRow(leads: readonly UndecidedLead[]): UndecidedLead[] {
