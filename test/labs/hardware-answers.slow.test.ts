@@ -183,7 +183,7 @@ describe('latency', () => {
     );
     expect(text).toContain('A handoff between parked threads takes 100x as long as between spinning ones');
     expect(answerTo(record, 'methods')).toMatch(
-      /2\.0x as long as by compare-and-swap\. On two cache lines, it is about as fast/,
+      /2\.0x as long as by compare-and-swap\. On two cache lines, it takes about as long/,
     );
     expectAgreement(record);
   });
