@@ -11,13 +11,14 @@ import type { Machine } from './analyse/account.ts';
 import type { Analysis } from './analyse/analyse.ts';
 import type { Timeline } from './analyse/timeline.ts';
 import { CannotStart, type Exit } from './record/process-group.ts';
-import type { Program } from './record/program.ts';
+import { type Program, programAndScript } from './record/program.ts';
 import { type Recording, type RecordOptions, record } from './record/record.ts';
 
 /** What `--json` prints. It adds `files`, with the paths of the `page` and the `trace`. */
 export interface ProgramProfile extends Omit<Analysis, 'timeline'> {
   readonly schema: 'program-profile';
-  readonly schemaVersion: '1.2';
+  readonly schemaVersion: '1.3';
+  /** The program and its script, without their arguments. */
   readonly command: readonly string[];
   readonly machine: Machine;
   /** Null if the profiler had to end the program. */
@@ -26,7 +27,7 @@ export interface ProgramProfile extends Omit<Analysis, 'timeline'> {
 
 export interface ProfileOptions extends Pick<RecordOptions, 'output' | 'stop'> {
   /** As typed. */
-  readonly command: readonly string[];
+  readonly words: readonly string[];
   /** Present if the run is to be repeated on one CPU. It is called before that run. */
   readonly onBaseline: (() => void) | undefined;
 }
@@ -34,7 +35,7 @@ export interface ProfileOptions extends Pick<RecordOptions, 'output' | 'stop'> {
 /** @throws CannotStart */
 export async function profileProgram(
   program: Program,
-  { command, output, stop, onBaseline }: ProfileOptions,
+  { words, output, stop, onBaseline }: ProfileOptions,
 ): Promise<{ profile: ProgramProfile; timeline: Timeline | null }> {
   const allowed = readAllowed(liveRead).cpus;
   const machine = { cpus: allowed?.length ?? availableParallelism(), quota: readQuota(liveRead) };
@@ -64,9 +65,11 @@ export async function profileProgram(
       baseline = await recordOnOneCpu(program, options, allowed?.[0] ?? 0);
     }
     const { timeline, ...analysis } = analyse(recording, machine, baseline);
+    const scripts = recording.events.thread.flatMap(({ threadId, script }) => (threadId === 0 && script) || []);
+    const command = programAndScript(words, program.cwd, scripts);
     const exit = recording.exit ?? null;
     return {
-      profile: { schema: 'program-profile', schemaVersion: '1.2', command, machine, exit, ...analysis },
+      profile: { schema: 'program-profile', schemaVersion: '1.3', command, machine, exit, ...analysis },
       timeline,
     };
   } finally {

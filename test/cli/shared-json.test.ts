@@ -37,10 +37,10 @@ test('the record of a stress run has the class and the place of an error, and th
   expect(JSON.parse(readFileSync(path, 'utf8')).violation).toMatch(/^Thread \d threw RangeError \(lock\.mjs:2\)$/);
 });
 
-test('a profile has the class of an error, and no password in its command', () => {
+test('a profile has the class of an error, but not its message', () => {
   const status = { type: 'ended', error: 'RangeError: token hunter2', errorClass: 'RangeError' };
   const profile = {
-    command: ['node', 'app.js', 'postgres://ada:hunter2@db/main'],
+    command: ['node', 'app.js'],
     hang: { threads: [{ name: 'worker 1', status, objects: [], stack: [] }], deadlocks: [] },
   } as unknown as ProgramProfile;
   const json = profileJson(profile, { page: null, trace: null });

@@ -19,7 +19,7 @@ function profileOf(recording: Recording, baseline?: Recording) {
   const { use, ...analysis } = analyse(recording, machine, baseline);
   const profile = {
     schema: 'program-profile',
-    schemaVersion: '1.2',
+    schemaVersion: '1.3',
     command: [],
     machine,
     exit: null,

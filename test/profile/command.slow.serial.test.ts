@@ -75,6 +75,29 @@ describe('the program runs as it would alone', () => {
   });
 });
 
+describe('the page, the trace and the JSON have no argument', () => {
+  const BUSY = 'for (const end = Date.now() + 100; Date.now() < end; );';
+  const shell = `try { require('child_process').execSync('TOKEN=secret-1 hostname'); } catch {}
+    require('child_process').spawnSync('hostname --secret-2', { shell: true });`;
+
+  test.each([
+    [['app.cjs', '--password', 'secret-1', 'secret.js'], ['app.cjs']],
+    [
+      ['node', '--title', 'secret-1', '-r', './secret.js', 'app.cjs', 'secret.js'],
+      ['node', 'app.cjs'],
+    ],
+    [['node', '-e', `/* secret-1 */ ${BUSY}`, 'secret.js'], ['node']],
+    [['shell.cjs'], ['shell.cjs']],
+  ])('%j', async (words, command) => {
+    const folder = temporaryFolder({ 'app.cjs': BUSY, 'secret.js': '', 'shell.cjs': `${BUSY}\n${shell}` });
+    const { json } = await profile(folder, ['--json', ...words]);
+    const { files, use, ...rest } = json();
+    expect(rest.command).toEqual(command);
+    expect(JSON.stringify(rest)).not.toContain('secret');
+    for (const path of [files.page, files.trace]) expect(readFileSync(path, 'utf8')).not.toMatch(/secret-\d/);
+  });
+});
+
 describe('what cannot be profiled gets a sentence', () => {
   test.each([
     [['absent.js'], 2, "There is no script or command 'absent.js'."],

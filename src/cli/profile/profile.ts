@@ -59,7 +59,7 @@ async function run(args: Arguments): Promise<number> {
   };
   startTimer();
   const profiling = profileProgram(program, {
-    command: words,
+    words,
     output: [args.has('json') ? STDERR : 'inherit', 'inherit'],
     stop: stop.signal,
     onBaseline: args.has('baseline') ? onBaseline : undefined,

@@ -33,7 +33,8 @@ function observeProcesses() {
   for (const name of /** @type {const} */ (['spawnSync', 'execFileSync', 'execSync'])) {
     const run = processes[name];
     Reflect.set(processes, name, (/** @type {unknown[]} */ ...args) => {
-      const file = name === 'execSync' ? String(args[0]).trim().split(/\s/)[0] : String(args[0]);
+      const usesShell = name === 'execSync' || args.some((arg) => Object(arg).shell);
+      const file = usesShell ? programOf(String(args[0])) : String(args[0]);
       if (!isNode(file)) log('process', { file });
       syncCall.isActive = true;
       let outcome;
@@ -49,6 +50,16 @@ function observeProcesses() {
       }
     });
   }
+}
+
+/**
+ * The name is saved, so it must contain no argument and no variable's value.
+ *
+ * @param {string} line - a shell's command line.
+ */
+function programOf(line) {
+  const [word] = line.trim().split(/[\s<>|&;]/);
+  return word === '' || word.includes('=') ? 'a shell command' : word;
 }
 
 module.exports = { observeProcesses, syncCall };

@@ -19,7 +19,8 @@ if (LOG !== '') {
   const hasInspector = canInspect();
   log('thread', {
     ppid: process.ppid,
-    script: process.argv[1],
+    // With --eval, there is no script, and the arguments start here.
+    script: '_eval' in process ? undefined : process.argv[1],
     isInternal: threads.isInternalThread,
     hasInspector,
     kernel: kernelThread(),

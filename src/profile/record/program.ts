@@ -31,6 +31,18 @@ export function findProgram([name, ...args]: readonly string[], cwd: string): Pr
   return entries.some(isFile) ? asScript : undefined;
 }
 
+/**
+ * Returns the words of a command that may be saved: the program, and the script that Node.js ran. Any other may be a secret.
+ *
+ * @param scripts - the main modules of the program's processes.
+ */
+export function programAndScript(words: readonly string[], cwd: string, scripts: readonly string[]): string[] {
+  const started = new Set(scripts.filter((script) => existsSync(script)).map((script) => realpathSync(script)));
+  const isStarted = (path: string): boolean => existsSync(path) && started.has(realpathSync(path));
+  const scriptAt = words.findIndex((word) => isStarted(resolve(cwd, word)));
+  return scriptAt > 0 ? [words[0], words[scriptAt]] : [words[0]];
+}
+
 /** An installed command is a link into its package. */
 export function isOfPackage(script: string | undefined): boolean {
   return script !== undefined && existsSync(script) && realpathSync(script).split(sep).includes('node_modules');
