@@ -32,6 +32,8 @@ export interface Exercise<Program = unknown> {
   readonly puzzles?: readonly FoundPuzzle[];
   /** A nudge, the idea, almost the code. */
   readonly hints: readonly string[];
+  /** The files of its folder that students get, such as `data/cases.csv`. A link in the handout hands out no other. */
+  readonly files?: readonly string[];
   /** Typical mistakes, as changes of the solution. */
   readonly mistakes: readonly Mistake[];
   readonly chart?: LawChart<Program>;

@@ -5,8 +5,9 @@ import { type AnyNode, parse } from 'acorn';
 import { transformSync } from 'esbuild';
 import { pathWithin } from '../io/paths.mjs';
 import { nodesOf } from '../kernel/dialect/nodes.ts';
+import { ContractError } from '../kernel/registry.ts';
 import type { FoundExercise } from './find.ts';
-import { withoutMistakes } from './without-mistakes.ts';
+import { keyOf, withoutMistakes } from './without-mistakes.ts';
 
 const MODULE = /\.m?[jt]s$/;
 
@@ -28,11 +29,31 @@ export function graderFiles(found: FoundExercise): string[] {
     if (!MODULE.test(file)) continue;
     const code = file === declaration ? studentDeclaration(found) : withoutTypes(readFileSync(file, 'utf8'));
     // A teacher's exercises may share modules.
-    for (const { node } of nodesOf(parse(code, { ecmaVersion: 'latest', sourceType: 'module' })))
+    for (const { node, ancestors } of nodesOf(parse(code, { ecmaVersion: 'latest', sourceType: 'module' }))) {
+      // The grader does not load what the exercise lists for students, so the strings in those files name nothing.
+      if (file === declaration && isListing(node, ancestors, exercise.files)) continue;
       for (const path of filesNamedBy(node, dirname(file)))
         if (path !== solution && pathWithin(dirname(folder), path) !== null) files.add(path);
+    }
   }
   return [...files];
+}
+
+function isListing(node: AnyNode, ancestors: readonly AnyNode[], files: readonly unknown[] = []): boolean {
+  return node.type === 'Literal' && files.includes(node.value) && ancestors.some((outer) => keyOf(outer) === 'files');
+}
+
+/**
+ * Returns the paths of the exercise's `files`.
+ *
+ * @throws ContractError if one of them is no file in its folder.
+ */
+export function listedFiles({ exercise, folder }: FoundExercise): string[] {
+  return (exercise.files ?? []).map((name) => {
+    const path = resolve(folder, name);
+    if (pathWithin(folder, path) !== null && isFile(path)) return path;
+    throw new ContractError(`Exercise ${exercise.id} lists '${name}' in \`files\`, but ${folder} has no such file.`);
+  });
 }
 
 function filesNamedBy(node: AnyNode, folder: string): string[] {

@@ -1,11 +1,25 @@
-/** What a starter repository and an autograder archive have in common. */
+/** What a starter repository, an autograder archive and the course's page have in common. */
 import { globSync, statSync } from 'node:fs';
-import { join, sep } from 'node:path';
+import { extname, join, sep } from 'node:path';
 import { PROJECT } from '../io/paths.mjs';
 import type { FoundExercise } from './find.ts';
 
 /** By their paths, with `/`. */
 export type Files = Map<string, string | Buffer>;
+
+const IMAGE_TYPES: Readonly<Record<string, string>> = {
+  '.png': 'image/png',
+  '.jpg': 'image/jpeg',
+  '.jpeg': 'image/jpeg',
+  '.gif': 'image/gif',
+  '.webp': 'image/webp',
+  '.svg': 'image/svg+xml',
+};
+
+/** Returns the media type of an image that a handout can show. */
+export function imageType(path: string): string | undefined {
+  return IMAGE_TYPES[extname(path).toLowerCase()];
+}
 
 export function isOfCourse({ folder }: FoundExercise): boolean {
   return folder.startsWith(join(PROJECT, 'labs', sep));

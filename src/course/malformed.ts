@@ -16,7 +16,20 @@ export function malformed(exercise: Exercise | undefined, folder: string): strin
 
 /** Each rule may rely on those before it. */
 function* rulesOf(exercise: Exercise, folder: string): Generator<Rule> {
-  const { id, title, task, minutes, writes, rungs, hints, mistakes, chart, tables = [], parts = [] } = exercise;
+  const {
+    id,
+    title,
+    task,
+    minutes,
+    writes,
+    rungs,
+    hints,
+    mistakes,
+    chart,
+    tables = [],
+    parts = [],
+    files = [],
+  } = exercise;
   const [prefix, ...rest] = folder.split('-');
   yield ["its folder's name", folder, '<id>-<name>, such as 20.1-quorum,', rest.length > 0];
   yield ['id', id, `'${prefix}', with which its folder's name begins,`, id === prefix];
@@ -25,6 +38,7 @@ function* rulesOf(exercise: Exercise, folder: string): Generator<Rule> {
   yield ['minutes', minutes, 'a positive number', Number.isFinite(minutes) && minutes > 0];
   yield ['writes', writes, "'program' or 'subject'", writes === 'program' || writes === 'subject'];
   yield ['hints', hints, 'a list of one or more strings', isListOf(hints, isString)];
+  yield ['files', files, 'a list of paths', Array.isArray(files) && files.every(isString)];
   yield ['stages', rungs, 'a list of one or more stages', isListOf(rungs, (rung) => rung instanceof Object)];
   const names = rungs.map(({ name }) => name);
   for (const [at, rung] of rungs.entries()) {

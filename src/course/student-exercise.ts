@@ -7,15 +7,15 @@ import { marked } from 'marked';
 import { pathWithin } from '../io/paths.mjs';
 import { ContractError } from '../kernel/registry.ts';
 import type { FoundExercise } from './find.ts';
-import { graderFiles, isFile, studentDeclaration } from './grader-files.ts';
-import { type Files, folderFiles } from './handed-out.ts';
+import { graderFiles, isFile, listedFiles, studentDeclaration } from './grader-files.ts';
+import { type Files, folderFiles, imageType } from './handed-out.ts';
 import { studentHandout } from './starter.ts';
 import { rejectUseOfSolutions, withheldSolution } from './withhold.ts';
 
-const HTML_ADDRESS = /\b(?:src|href)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s>]+))/gi;
+const HTML_IMAGE = /<img\s(?:[^>]*?\s)?src\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s>]+))/gi;
 
 export interface StudentExercise {
-  /** The grader's files, and those that the handout links to. */
+  /** The grader's files, the listed files and the handout's images. */
   readonly files: Files;
   /** The other files of its folder, by their paths below it. */
   readonly leftOut: readonly string[];
@@ -29,7 +29,13 @@ export async function studentExercise(found: FoundExercise, hasSolution: boolean
     ...(hasSolution ? [] : withheldSolution(found)),
   ]);
   if (!hasSolution) rejectUseOfSolutions([found], await bundled(join(folder, 'exercise.ts'), changed));
-  const paths = new Set([...graderFiles(found), ...linkedFiles(found), solution, ...changed.keys()]);
+  const paths = new Set([
+    ...graderFiles(found),
+    ...listedFiles(found),
+    ...imagesOf(found),
+    solution,
+    ...changed.keys(),
+  ]);
   paths.delete(handout); // the template has it without its answers
   const files: Files = new Map();
   for (const path of paths) {
@@ -40,16 +46,16 @@ export async function studentExercise(found: FoundExercise, hasSolution: boolean
   return { files, leftOut };
 }
 
-/** Returns the images and other files in the exercise's folder that its handout refers to outside the answers. */
-function linkedFiles(found: FoundExercise): string[] {
+/** Returns the images in the exercise's folder that its handout shows outside the answers. */
+function imagesOf(found: FoundExercise): string[] {
   const addresses: string[] = [];
   marked.walkTokens(marked.lexer(studentHandout(found)), (token) => {
-    if (token.type === 'link' || token.type === 'image') addresses.push(token.href);
+    if (token.type === 'image') addresses.push(token.href);
     if (token.type !== 'html') return;
-    for (const [, double, single, bare] of token.raw.matchAll(HTML_ADDRESS)) addresses.push(double ?? single ?? bare);
+    for (const [, double, single, bare] of token.raw.matchAll(HTML_IMAGE)) addresses.push(double ?? single ?? bare);
   });
   const paths = addresses.map((address) => resolve(found.folder, decodePercents(address.split('#')[0])));
-  return paths.filter((path) => pathWithin(found.folder, path) !== null && isFile(path));
+  return paths.filter((path) => pathWithin(found.folder, path) !== null && imageType(path) && isFile(path));
 }
 
 /** Returns the teacher's part of the grader, without the code that it never uses. */

@@ -20,7 +20,7 @@ export function withoutMistakes(path: string): string {
   return edited(stripped, edits);
 }
 
-function keyOf(node: AnyNode): string | null {
+export function keyOf(node: AnyNode): string | null {
   if (node.type !== 'Property') return null;
   if (node.key.type === 'Literal') return String(node.key.value);
   return node.key.type === 'Identifier' && !node.computed ? node.key.name : null;

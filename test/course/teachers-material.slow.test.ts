@@ -16,8 +16,11 @@ const PACKAGE = ['--package', 'git+file:///crosscore'];
 /** Each private text has the word "secret". Only the solution's hole uses Date, which a student may therefore use too. */
 const EXERCISE = {
   'exercises/20.1-double/README.md':
-    '# 20.1 Double\n\n![](figure.svg) <!-- secretComment -->\n\n<details>\n\nsecretAnswer ![](answer.svg)\n\n</details>\n',
+    '# 20.1 Double\n\n![](figure.svg) [After the deadline](walk-through.md) [Data](data.csv) [Example](example.ts) <!-- secretComment -->\n\n<details>\n\nsecretAnswer ![](answer.svg)\n\n</details>\n',
   'exercises/20.1-double/figure.svg': '<svg/>',
+  'exercises/20.1-double/walk-through.md': 'secretWalk',
+  'exercises/20.1-double/data.csv': '1,2',
+  'exercises/20.1-double/example.ts': "export const LATER = 'walk-through.md';",
   'exercises/20.1-double/answer.svg': '<svg>secretFigure</svg>',
   'exercises/20.1-double/secretNotes.md': 'secretNote',
   'exercises/20.1-double/grades.json': '"secretGrade"',
@@ -43,6 +46,7 @@ import type solution from './solution.ts';
 const mistakes = [{ name: 'secretMistake', replace: [[SHIFT, '1']], stage: 'two', says: 'No.' }];
 export default defineExercise<typeof solution>({
   id: '20.1', title: 'Double', task: 'Double it.', minutes: 1, writes: 'program', hints: ['a', 'b', 'c'], mistakes,
+  files: ['data.csv', 'example.ts'],
   stages: [caseStage({ name: 'two', property: 'It doubles.', check: ({ double }) => (double(2) === expected(2) ? null : 'No.') })],
 });`,
 };
@@ -78,7 +82,8 @@ test('a template repository grades an own exercise without its solution and its 
   const { text } = await crosscore(root, 'exercise', 'starter', 'homework', 'exercises/20.1-double', ...PACKAGE);
   expect(text).toContain('grades.json');
   expect(secretsIn(textsIn(repository))).toEqual([]);
-  expect(existsSync(join(repository, 'exercises/20.1-double/figure.svg'))).toBe(true);
+  for (const name of ['figure.svg', 'data.csv', 'example.ts'])
+    expect(existsSync(join(repository, 'exercises/20.1-double', name)), name).toBe(true);
 
   const grade = async (body: string): Promise<unknown> => {
     writeFileSync(join(repository, 'workspace/20.1-double.ts'), `export default { double: (x) => ${body} };`);
@@ -94,7 +99,9 @@ test('a template repository grades an own exercise without its solution and its 
 
 test('a page has the solution and the answers of an own exercise only on request', LONG, async () => {
   const root = temporaryFolder(EXERCISE);
-  await crosscore(root, 'exercise', 'page', 'week.html', 'exercises/20.1-double');
+  const { text } = await crosscore(root, 'exercise', 'page', 'week.html', 'exercises/20.1-double');
+  expect(text).toContain('walk-through.md');
+  expect(textsOfPage(join(root, 'week.html')).join()).toContain(`base64,${btoa('1,2')}`);
   expect(secretsIn(textsOfPage(join(root, 'week.html')))).toEqual([]);
   await crosscore(root, 'exercise', 'page', 'solved.html', 'exercises/20.1-double', '--own-solutions');
   expect(secretsIn(textsOfPage(join(root, 'solved.html')))).toEqual(['secretAnswer', 'secretSolution']);

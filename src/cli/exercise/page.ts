@@ -66,8 +66,12 @@ async function run(args: Arguments): Promise<number> {
     );
   for (const { id, addresses } of omitted) {
     const advice =
-      "A link needs a web address, or a file in the exercise's folder that is not its solution or grader. An image must be a local file.";
-    paragraph(output, `The page lacks what the handout of ${id} refers to: ${listed(addresses)}. ${advice}`, 'yellow');
+      "To hand out a file of the exercise's folder, add it to `files` in exercise.ts and use a Markdown link. An image must be a local file.";
+    paragraph(
+      output,
+      `The page leaves out what the handout of ${id} refers to: ${listed(addresses)}. ${advice}`,
+      'yellow',
+    );
   }
   paragraph(output, `To grade what students download from it: ${commandLine('exercise', 'grade DIR')}`);
   if (hasPublic && !solutions.ofCourse) paragraph(output, PUBLIC_SOLUTIONS);

@@ -70,6 +70,7 @@ async function run(args: Arguments): Promise<number> {
   for (const [at, { exercise }] of own.entries()) {
     const leftOut = [...(args.has('own-solutions') ? [] : ['the solution']), ...handedOut[at].leftOut];
     if (leftOut.length > 0) paragraph(output, `Of ${exercise.id}, the repository leaves out ${listed(leftOut)}.`);
+    if (handedOut[at].leftOut.length > 0) paragraph(output, 'To hand out a file, add it to `files` in exercise.ts.');
   }
   if (exercises.some(isOfCourse)) paragraph(output, PUBLIC_SOLUTIONS);
   await output.flush();

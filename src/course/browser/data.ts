@@ -78,6 +78,8 @@ export interface PageRound extends PageFigures {
 
 export interface PageDiscussion extends PageFigures {
   readonly questions: readonly HandoutQuestion[];
+  /** How many rounds of predictions the handout has before it. */
+  readonly roundsAbove: number;
 }
 
 export interface PageQuestion {

@@ -64,6 +64,7 @@ export default defineExercise<Program>({
     stage('a backlog', 'Nodes that miss many payloads at once get them all.', backlog, BACKLOG),
   ],
   threads: onThreads,
+  files: ['epidemic.ts'],
   hints: [
     'Start with flooding: forward a new payload to all neighbours except its sender. The links over which the nodes first get it form a spanning tree. How does a node notice that a link is not in that tree? And how does it notice that the tree is broken?',
     'Keep a set of lazy neighbours, and for each missing ID a list of the neighbours that have announced it. A duplicate makes its link lazy at both ends; a graft makes it eager at both ends. Use one timer per missing ID, longer than the longest path of 19 hops.',

@@ -68,6 +68,7 @@ export default defineExercise<NodeProgram>({
     }),
   ],
   threads: onThreads,
+  files: ['anomalies.ts', 'eventual.ts', 'causal.ts', 'stable.ts'],
   hints: [
     'A client arrives from another replica. What must its token say, so that this replica can tell whether it has caught up? And if the write of a client waits here for another write, what stops a third replica from showing the two in the wrong order?',
     "Number each replica's writes, so that a version vector describes a set of writes. A token has two vectors: what the session has read, and what it has written. Each guarantee makes one kind of request wait until the replica covers one of them. An update carries the vector of its origin, and waits in the same way.",

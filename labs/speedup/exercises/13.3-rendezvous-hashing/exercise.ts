@@ -79,6 +79,7 @@ export default defineExercise<typeof program>({
       check: diagnosed(checkReceivers),
     }),
   ],
+  files: ['other-placements.ts', 'hot-shards.ts', 'search.ts', 'cache.ts'],
   hints: [
     'Placement: whether a key prefers node A to node B must depend on nothing but the key, A and B. Rebalancing: what is left of a key if all your deletes succeed and all your copies fail?',
     'Placement: hash the key and the name of each member together, rank the members by that score, and break ties by name. Rebalancing: first find the nodes that hold each key. Copy in one round, and delete in a later one, when you can see that the copies have arrived.',

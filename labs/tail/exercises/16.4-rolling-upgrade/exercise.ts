@@ -58,6 +58,7 @@ export default defineExercise<Release>({
       8,
     ),
   ],
+  files: ['version1.ts', 'careless-releases.ts', 'feature-flag.ts', 'chaos.ts', 'shadow.ts', 'slow-node.ts'],
   hints: [
     'Any node may be replaced by version 1 right after your step. Could version 1 read all that you have sent and stored, and finish the request? For finalize: what must you know before the first node accepts a TTL, and what before you reply?',
     'Send each message in the oldest version that can express it, and remember nothing about puts and gets in flight. Leave disk.values in its format, and keep expiry times and a flag isFinalized in other fields of the disk. Finalize in two phases: ask all nodes whether they run version 2, and only then tell all to set the flag.',

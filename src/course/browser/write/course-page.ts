@@ -13,6 +13,7 @@ import { readText } from '../../../io/user-file.ts';
 import { chartLibraries } from '../../../report/page/chart-scripts.ts';
 import { inSuggestedOrder, isOnCorePath } from '../../core-path.ts';
 import { exerciseFolders, type FoundExercise } from '../../find.ts';
+import { listedFiles } from '../../grader-files.ts';
 import { isOfCourse } from '../../handed-out.ts';
 import { MAX_SECONDS } from '../../judge.ts';
 import { type Lesson, lessonPrograms } from '../../lessons.ts';
@@ -154,11 +155,11 @@ async function handoutsOf(
   const shown = exercises.map((found) => pageExercise(found, handouts, sources, hasSolution(found, solutions)));
   const options = { hasSolutions: solutions.ofCourse, linksSources: 'none' } as const;
   const about = isWhole && { ...handouts.handout(SYLLABUS, readFileSync(SYLLABUS, 'utf8'), options), isListed: true };
+  const pageLessons = await Promise.all(lessons.map((lesson) => pageLesson(lesson, handouts)));
+  const documents = [...(about ? [about] : []), ...handouts.linkedDocuments()];
   const omitted = exercises
     .filter((found) => !isOfCourse(found) && handouts.omitted.has(found.handout))
     .map(({ exercise, handout }) => ({ id: exercise.id, addresses: [...(handouts.omitted.get(handout) ?? [])] }));
-  const pageLessons = await Promise.all(lessons.map((lesson) => pageLesson(lesson, handouts)));
-  const documents = [...(about ? [about] : []), ...handouts.linkedDocuments()];
   return { exercises: shown, labs, lessons: pageLessons, documents, omitted };
 }
 
@@ -181,7 +182,8 @@ function pageExercise(found: FoundExercise, handouts: Handouts, sources: Sources
   const { exercise, name, folder, handout, solution } = found;
   const { id, title, task, minutes, hints, rungs, puzzles } = exercise;
   const controls = puzzles ? PUZZLE_CONTROLS : CONTROLS;
-  const options = { hasSolutions, linksSources: hasSolutions ? 'all' : 'no-algorithms', controls } as const;
+  const linksSources = hasSolutions ? 'all' : 'no-algorithms';
+  const options = { hasSolutions, linksSources, files: listedFiles(found), controls } as const;
   return {
     ...handouts.handout(handout, readText(handout), options),
     id,

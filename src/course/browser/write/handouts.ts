@@ -1,7 +1,7 @@
 /** Renders Markdown for the page. A link leads to another document of the page, to a download, to the web, or is only text. */
 
 import { existsSync, readFileSync } from 'node:fs';
-import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { unescape as decodePercents } from 'node:querystring';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { classHighlighter, highlightCode } from '@lezer/highlight';
@@ -10,20 +10,12 @@ import { type Content, html, safeLink, trusted } from '../../../io/html/html.ts'
 import { MAX_TEXT_BYTES } from '../../../io/limits.ts';
 import { PROJECT, pathWithin } from '../../../io/paths.mjs';
 import { readText, requireSize } from '../../../io/user-file.ts';
+import { imageType } from '../../handed-out.ts';
 import { withoutAnswers } from '../../without-answers.ts';
 import type { PageDocument } from '../data.ts';
-import { isOwnFile, isSharedDocument, type LinkRules } from './linked-files.ts';
+import { isListedFile, isSharedDocument, type LinkRules } from './linked-files.ts';
 
-const IMAGE_TYPES: Readonly<Record<string, string>> = {
-  '.png': 'image/png',
-  '.jpg': 'image/jpeg',
-  '.jpeg': 'image/jpeg',
-  '.gif': 'image/gif',
-  '.webp': 'image/webp',
-  '.svg': 'image/svg+xml',
-};
-
-/** The page shows these files. Any other file of a handout's folder becomes a download. */
+/** The page shows these files. Any other listed file becomes a download. */
 const SHOWN = /\.(?:md|m?[jt]s)$/;
 
 interface LinkedDocument {
@@ -31,6 +23,15 @@ interface LinkedDocument {
   /** A source file has this as its heading. */
   readonly title: string;
   readonly hasAnswers: boolean;
+  /** The links of a listed file follow the rules of its handout. */
+  readonly links?: Links;
+}
+
+interface Links {
+  /** May give a link's target a route, or return the address from which it is downloaded. */
+  follow(target: string): string | null;
+  /** The path of the handout under which missing targets are recorded. */
+  readonly handout: string;
 }
 
 export interface HandoutOptions extends LinkRules {
@@ -41,9 +42,10 @@ export interface HandoutOptions extends LinkRules {
 const COMMENT = /<!--[\s\S]*?-->/g;
 /** The start of an HTML image, up to its address, and then the rest of the tag. */
 const IMAGE_TAG = /(<img\s(?:[^>]*?\s)?src\s*=\s*)(?:"([^"]*)"|'([^']*)'|([^\s>]+))([^>]*>)/gi;
+const LINK_TAG = /<a\s(?:[^>]*?\s)?href\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s>]+))/gi;
 
 export class Handouts {
-  /** By the path of a document: the addresses of its links and images that the page lacks. */
+  /** By the path of a handout: the addresses of its links and images that the page lacks. */
   readonly omitted: Map<string, Set<string>> = new Map();
   /** By path: the route of each document of the page. */
   readonly #routes: Map<string, string>;
@@ -62,27 +64,35 @@ export class Handouts {
       if (isSharedDocument(target, options)) {
         const title = relative(PROJECT, target).replaceAll(sep, '/');
         this.#add(title, { path: target, title, hasAnswers: true });
-      } else if (isOwnFile(target, path, options)) {
+      } else if (isListedFile(target, path, options)) {
         if (!SHOWN.test(target)) return dataAddress(target, 'application/octet-stream');
         const title = relative(dirname(path), target).replaceAll(sep, '/');
         const route = `${this.#routes.get(path)}/${encodeURIComponent(title)}`;
-        this.#add(route, { path: target, title, hasAnswers: hasSolutions });
+        this.#add(route, { path: target, title, hasAnswers: hasSolutions, links });
       }
       return null;
     };
-    return this.#rendered(path, hasSolutions ? markdown : withoutAnswers(markdown), follow, controls);
+    const links: Links = { follow, handout: path };
+    return this.#rendered(path, hasSolutions ? markdown : withoutAnswers(markdown), links, controls);
   }
 
-  /** Call it after all handouts. The links of these documents add no others. */
+  /** Call it after all handouts. The links of the manual and the notes add no documents. */
   linkedDocuments(): PageDocument[] {
-    return this.#linked.map(({ path, title, hasAnswers }) => {
-      const text = readText(path);
-      const isListed = pathWithin(join(PROJECT, 'labs'), path) !== null;
-      if (path.endsWith('.md'))
-        return { ...this.#rendered(path, hasAnswers ? text : withoutAnswers(text), () => null), isListed };
+    const documents: PageDocument[] = [];
+    // The list grows when one listed file links to another.
+    for (const linked of this.#linked) documents.push(this.#linkedDocument(linked));
+    return documents;
+  }
+
+  #linkedDocument({ path, title, hasAnswers, links }: LinkedDocument): PageDocument {
+    const text = readText(path);
+    if (!path.endsWith('.md')) {
       const route = this.#routes.get(path) as string;
       return { route, title, html: html`<h1>${title}</h1><pre tabindex="0"><code>${text}</code></pre>`.text };
-    });
+    }
+    const markdown = hasAnswers ? text : withoutAnswers(text);
+    const isListed = pathWithin(join(PROJECT, 'labs'), path) !== null;
+    return { ...this.#rendered(path, markdown, links ?? { follow: () => null, handout: path }), isListed };
   }
 
   #add(route: string, linked: LinkedDocument): void {
@@ -90,19 +100,13 @@ export class Handouts {
     this.#linked.push(linked);
   }
 
-  /** @param follow - may give a link's target a route, or return the address from which it is downloaded. */
-  #rendered(
-    path: string,
-    markdown: string,
-    follow: (target: string) => string | null,
-    controls?: string,
-  ): PageDocument {
+  #rendered(path: string, markdown: string, { follow, handout }: Links, controls?: string): PageDocument {
     const routes = this.#routes;
     let title: string | undefined;
     let unexplained = controls;
     let tables = 0;
     const omit = (href: string): void => {
-      this.omitted.set(path, (this.omitted.get(path) ?? new Set<string>()).add(href));
+      this.omitted.set(handout, (this.omitted.get(handout) ?? new Set<string>()).add(href));
     };
     const embed = (href: string): string | null => {
       const address = imageAddress(href, dirname(path));
@@ -132,11 +136,17 @@ export class Handouts {
           return address === null ? html`${text}`.text : html`<img src="${address}" alt="${text}">`.text;
         },
         // A comment may be a teacher's note, which students could read in the page's source.
-        html: ({ text }) =>
-          text.replaceAll(COMMENT, '').replaceAll(IMAGE_TAG, (_, start, double, single, bare, rest) => {
+        html({ text }) {
+          const shown = text.replaceAll(COMMENT, '');
+          for (const [, double, single, bare] of shown.matchAll(LINK_TAG)) {
+            const href = double ?? single ?? bare;
+            if (!safeLink(href) && !href.startsWith('#')) omit(href);
+          }
+          return shown.replaceAll(IMAGE_TAG, (_, start, double, single, bare, rest) => {
             const address = embed(double ?? single ?? bare);
             return address === null ? '' : `${start}"${address}"${rest}`;
-          }),
+          });
+        },
         code({ text, lang }) {
           if (controls === undefined || !hasControls(text)) return renderCode(text, lang);
           const note = unexplained ?? '';
@@ -192,8 +202,8 @@ function hasControls(commands: string): boolean {
 function imageAddress(href: string, folder: string): string | null {
   if (href.startsWith('data:image/')) return href;
   const path = resolve(folder, decodePercents(href));
-  const type = IMAGE_TYPES[extname(path).toLowerCase()];
-  const isScreenshot = type !== IMAGE_TYPES['.svg'] && pathWithin(join(PROJECT, 'docs'), path) !== null;
+  const type = imageType(path);
+  const isScreenshot = type !== 'image/svg+xml' && pathWithin(join(PROJECT, 'docs'), path) !== null;
   if (!type || !existsSync(path) || isScreenshot) return null;
   return dataAddress(path, type);
 }

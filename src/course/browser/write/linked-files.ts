@@ -6,8 +6,10 @@ import { isFile } from '../../grader-files.ts';
 
 export interface LinkRules {
   readonly hasSolutions: boolean;
-  /** Which of crosscore's source files a link adds. With `none`, it adds no file of the handout's own folder either. */
+  /** Which of crosscore's source files a link adds. */
   readonly linksSources: 'all' | 'no-algorithms' | 'none';
+  /** The paths of the files in the handout's own folder that a link adds. */
+  readonly files?: readonly string[];
 }
 
 const MANUAL_OR_NOTE = /^(?:docs|labs\/notes)\/.*\.md$/;
@@ -26,10 +28,10 @@ export function isSharedDocument(path: string, { linksSources }: LinkRules): boo
   return linksSources === 'all' || !ALGORITHM_FOLDERS.includes(posix.dirname(inside));
 }
 
-/** Whether it is a file in the handout's folder that may be handed out. Another handout is in the page only if it is named. */
-export function isOwnFile(path: string, handout: string, { hasSolutions, linksSources }: LinkRules): boolean {
-  if (linksSources === 'none' || pathWithin(dirname(handout), path) === null || !isFile(path)) return false;
+/** Whether it is a file of the handout's folder that is handed out. Another handout is in the page only if it is named. */
+export function isListedFile(path: string, handout: string, { hasSolutions, files = [] }: LinkRules): boolean {
   // Some file systems ignore the case of a link.
   const name = basename(path).toLowerCase();
-  return name !== 'readme.md' && (hasSolutions || !SOLUTION_FILES.includes(name));
+  if (SOLUTION_FILES.includes(name)) return hasSolutions && dirname(path) === dirname(handout) && isFile(path);
+  return files.includes(path);
 }

@@ -1,4 +1,6 @@
 /** A lab's handout with what a recorded run has found, which the page shows after the learner's predictions. */
+import { globSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { day } from '../../../io/moment.ts';
 import { readText } from '../../../io/user-file.ts';
 import type { Findings } from '../../../lab/conclude/findings.ts';
@@ -33,8 +35,13 @@ export async function recordedLab(
   const marked = sections.map((section) =>
     section.replace(LOOK, '<div class="round"></div>\n\n').replace(DISCUSSION, '<div class="discussion"></div>\n\n'),
   );
+  const roundsAbove = sections.flatMap((section, at) =>
+    DISCUSSION.test(section) ? sections.slice(0, at + 1).filter((above) => LOOK.test(above)).length : [],
+  );
+  // A lab has no list of files, so it hands out only its code.
+  const files = globSync('*.{js,mjs,ts}', { cwd: dirname(handout) }).map((name) => join(dirname(handout), name));
   return {
-    ...handouts.handout(handout, marked.join(''), { hasSolutions, linksSources: 'all' }),
+    ...handouts.handout(handout, marked.join(''), { hasSolutions, linksSources: 'all', files }),
     origin: originOf(runs.real),
     rounds: rounds.map(({ asked }, at) => ({
       questions: asked.map((one) => answered(one, findings)),
@@ -42,6 +49,7 @@ export async function recordedLab(
     })),
     discussions: discussionsIn(markdown, `lab/${lab}`).map(({ questions }, at) => ({
       questions,
+      roundsAbove: roundsAbove[at],
       ...ofDiscussions[at],
     })),
   };

@@ -66,6 +66,7 @@ export default defineExercise<Store>({
   minutes: 60,
   writes: 'program',
   stages,
+  files: ['version-vectors.ts', 'interval-tree-clock.ts', 'churn.ts'],
   hints: [
     'Two clients write through the same replica. How can a third, which has read only the first value, say so? Give each write a name that a replica can make up alone, such that a few numbers describe all the writes that a reader has seen.',
     'Name each write by its dot: the replica that accepted it, and how many writes that replica had accepted by then. The state is the siblings with their dots, and one version vector that covers every known write. That vector is the context. A write that a state covers but does not hold has been replaced.',

@@ -84,6 +84,7 @@ export default defineExercise<Pipeline>({
       { sizes: [2], seeds: 2, limitsMemory: true },
     ),
   ],
+  files: ['unsealed.ts', 'queries.ts', 'pn-counter.ts'],
   hints: [
     'A seal arrives. How can the consumer tell whether an event is still on its way? Two equal events arrive. How can it tell whether the second is a duplicate?',
     "A producer numbers its events within each window, and its seal carries their count. The consumer stores a window's events by producer and number, and its seals by producer. It checks for completeness after every message. To forget finished windows, it keeps a low watermark: the first window that it has not emitted.",

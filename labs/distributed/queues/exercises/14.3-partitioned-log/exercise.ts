@@ -67,6 +67,7 @@ export default defineExercise<Program>({
     ['append and fetch', 'retried appends', 'committed offsets'],
     ['consumer', 'one crash', 'many crashes'],
   ],
+  files: ['delivery.ts', 'durability.ts', 'metrics.ts'],
   hints: [
     'A retry looks exactly like the first request, and two different records may have the same key and value. What identifies a record? For the consumer: a crash can separate any two calls, so which facts must be written by the same call?',
     "Partition: remember for each producer the offset of each sequence number. Consumer: commit only after processing, so that nothing is lost. Records are then delivered again after a crash, and the row itself must say which of them it already contains. A key's offsets only grow.",

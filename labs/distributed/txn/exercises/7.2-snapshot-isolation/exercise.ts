@@ -48,6 +48,7 @@ export default defineExercise<Program>({
       check: (program, { random }) => checkGarbage(program, random),
     }),
   ],
+  files: ['locking.ts', 'levels.ts', 'highly-available.ts', 'anomalies.ts', 'withdrawals.ts'],
   hints: [
     'Do not overwrite: keep a list of versions for each key, and number the commits. A snapshot is then one number. Where do the writes of a transaction wait until it commits?',
     'Buffer writes in a Map of the transaction. A read looks there first, and then for the last version whose commit number is at most the snapshot. A delete is a write of a tombstone, so it hides older versions and causes conflicts like any write. A scan reads every key in the range, from the database and the buffer.',

@@ -79,6 +79,7 @@ export default defineExercise<Protocol>({
       seeds: 40,
     }),
   ],
+  files: ['saga.ts', 'commit-wait.ts'],
   hints: [
     'For each message, ask what its sender has promised, and what it must still know after a crash to keep that promise. Then ask who notices if the message is lost.',
     'The coordinator logs a transaction before it sends prepare, and its decision before it tells anyone. It aborts on a no, on a timeout, and after a restart if it had not decided. It retransmits the decision until every participant has acknowledged it. A participant logs what it has done with each transaction, answers repeated messages from that log, and never decides alone after a yes.',
