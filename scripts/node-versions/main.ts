@@ -3,6 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { installNode } from './install.ts';
 import { transpileInto } from './transpile.ts';
 
 const versions = process.argv.length > 2 ? process.argv.slice(2) : ['20', '22', '24'];
@@ -13,13 +14,6 @@ try {
   for (const version of versions) test(installNode(version, join(folder, version)), sources);
 } finally {
   rmSync(folder, { recursive: true, force: true });
-}
-
-/** Returns the path of the program. */
-function installNode(version: string, prefix: string): string {
-  const name = `node-linux-${process.arch}`;
-  execFileSync('npm', ['install', '--prefix', prefix, '--no-audit', '--no-fund', `${name}@${version}`]);
-  return join(prefix, 'node_modules', name, 'bin/node');
 }
 
 function test(node: string, sources: string): void {

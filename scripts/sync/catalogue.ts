@@ -1,10 +1,12 @@
 /** Renders the subjects' descriptors as Markdown. */
+
 import { relative, sep } from 'node:path';
 import type { Kind, Source } from '../../src/contract.ts';
 import { markdownTable } from '../../src/io/markdown-table.ts';
 import { KINDS } from '../../src/kernel/kinds.ts';
 import { type FoundSubject, PROJECT } from '../../src/kernel/registry.ts';
 import { BACKEND_NAMES } from '../../src/results/text/series-style.ts';
+import { firstMention } from './first-mention.ts';
 
 type Spec = FoundSubject['spec'];
 
@@ -108,7 +110,7 @@ function subjectSection({ path, spec }: FoundSubject, shared: readonly string[],
   ];
   const tunables = Object.entries(spec.tunables ?? {}).map(([name, { what, min, max, default: value }]) => {
     const meaning = `${what}; ${min} to ${max}`;
-    const first = cited.getOrInsert(meaning, spec.name);
+    const first = firstMention(cited, meaning, spec.name);
     return first === spec.name
       ? `Tunable ${code(name)}: ${meaning}, default ${value}.`
       : `Tunable [${code(name)}](#${first}): default ${value}.`;
@@ -148,7 +150,7 @@ function code(name: string): string {
 /** In full the first time. Later citations link to the source, or without a URL to the first one. */
 function citation({ who, year, what, url }: Source, heading: string, cited: Cited): string {
   const full = `${who} (${year}), ${url ? `[${what}](${url})` : what}`;
-  const first = cited.getOrInsert(full, heading);
+  const first = firstMention(cited, full, heading);
   return first === heading ? full : `[${who} (${year})](${url ?? `#${first}`})`;
 }
 

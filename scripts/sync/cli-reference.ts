@@ -1,9 +1,11 @@
 /** The generated blocks of docs/reference/cli.md. They have the same sources as `--help`. */
+
 import type { CommandEntry } from '../../src/cli/commands.ts';
 import { type Flags, PLACEHOLDERS } from '../../src/cli/terminal/arguments.ts';
 import type { Command } from '../../src/cli/terminal/command.ts';
 import { commandLine, posixCommandLine } from '../../src/io/command-line.ts';
 import { markdownTable } from '../../src/io/markdown-table.ts';
+import { firstMention } from './first-mention.ts';
 
 /** The command under which each flag was first described, by the flag's row. */
 type Described = Map<string, string>;
@@ -54,7 +56,7 @@ function notesOf(name: string, { notes = [], subcommands }: Command): string[] {
 }
 
 function flagParagraphs(name: string, flags: Flags, described: Described): string[] {
-  const byOwner = Map.groupBy(Object.entries(flags), (flag) => described.getOrInsert(rowOf(flag).join(), name));
+  const byOwner = Map.groupBy(Object.entries(flags), (flag) => firstMention(described, rowOf(flag).join(), name));
   const rows = (byOwner.get(name) ?? []).map(rowOf);
   const shared = [...byOwner]
     .filter(([owner]) => owner !== name)

@@ -1,5 +1,6 @@
 /** The schedules in a learner's file: one function each, `'flag-lock'() { return '0 1'; }`. */
 import { EVENT_LETTERS } from '../check/play/event-letters.ts';
+import { escapeRegExp } from '../io/escape-regexp.ts';
 import { OPEN_HOLE } from './hole-marker.ts';
 
 /** The answer for a program that no schedule breaks. */
@@ -43,7 +44,7 @@ interface Body {
 /** Finds a method, a function expression or an arrow function. No parser is used, because the file may be half edited. */
 function bodyOf(text: string, name: string): Body | null {
   const uncommented = text.replaceAll(STRING_OR_COMMENT, (token, quote) => (quote ? token : ' '.repeat(token.length)));
-  const key = `(?<=[{,]\\s*)(['"]?)${RegExp.escape(name)}\\1`;
+  const key = `(?<=[{,]\\s*)(['"]?)${escapeRegExp(name)}\\1`;
   const signature = '\\s*(?::\\s*(?:function\\s*)?)?\\(\\)[^{=\\n]*';
   const match = new RegExp(`${key}${signature}(?:(?:=>)?\\s*(\\{)|=>)([^}]*)`).exec(uncommented);
   if (match === null) return null;

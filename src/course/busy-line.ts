@@ -18,7 +18,9 @@ interface Profile {
 export async function busyLine(worker: Worker, path: string): Promise<number | null> {
   const watched = async (): Promise<number | null> => {
     const url = pathToFileURL(realpathSync(path)).href; // as Node.js names modules
-    const profile = await worker.startCpuProfile();
+    // Node.js 22 requires a name, which later versions reject.
+    const args: unknown[] = process.versions.node.startsWith('22.') ? ['busy line'] : [];
+    const profile = await worker.startCpuProfile(...(args as Parameters<Worker['startCpuProfile']>));
     await sleep(WATCHED_MS);
     const { nodes } = JSON.parse(await profile.stop()) as Profile;
     const ticks = nodes

@@ -1,6 +1,7 @@
 /** What is known about the file that a write would replace, and its backup. */
 import { existsSync, lstatSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
+import { escapeRegExp } from './escape-regexp.ts';
 import { checksumOf, type FileFormat, isUnedited } from './file-formats.ts';
 import { MAX_DATA_BYTES } from './limits.ts';
 import { printable } from './printable.ts';
@@ -36,7 +37,7 @@ export function backupsOf(path: string): string[] {
   const folder = dirname(path);
   if (!existsSync(folder) || !statSync(folder).isDirectory()) return [];
   const extension = extname(path);
-  const backup = new RegExp(`^${RegExp.escape(basename(path, extension))}-earlier-\\d+${RegExp.escape(extension)}$`);
+  const backup = new RegExp(`^${escapeRegExp(basename(path, extension))}-earlier-\\d+${escapeRegExp(extension)}$`);
   return readdirSync(folder)
     .filter((name) => backup.test(name))
     .map((name) => join(folder, name));

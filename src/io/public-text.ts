@@ -1,6 +1,7 @@
 /** Paths and commands for files that are shared. The message of a user's error never reaches these files: see reason.ts. */
 import { dirname, win32 } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { escapeRegExp } from './escape-regexp.ts';
 
 /** The credentials of a URL end at the last @ before its path. */
 const CREDENTIALS = /(?<=:\/\/)[^\s/?#]*(?=@)/g;
@@ -33,6 +34,6 @@ export function publicArgument(argument: string): string {
 /** A known folder is found whatever characters its name has, also as the last name of a path. */
 function shortened(text: string, folder: string | undefined, name: string): string {
   if (!folder || dirname(folder) === folder) return text;
-  const forms = [pathToFileURL(folder).href, folder].map((form) => form.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&'));
+  const forms = [pathToFileURL(folder).href, folder].map(escapeRegExp);
   return text.replaceAll(new RegExp(String.raw`(?<![\w./])(?:${forms.join('|')})(?![\w-]|\.\w)`, 'g'), name);
 }

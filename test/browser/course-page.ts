@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import { LAUNCHER } from '../../src/cli/terminal/launcher.ts';
+import { escapeRegExp } from '../../src/io/escape-regexp.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 
 export const LONG = { timeout: 10 * TIMEOUT_MS };
@@ -28,7 +29,7 @@ export async function writeCourse(folder: string, file: string, ...args: string[
 export async function goTo(page: Page, id: string): Promise<void> {
   await page.locator('main').waitFor();
   await page.evaluate((route) => location.assign(`#${route}`), id);
-  await page.locator('.file', { hasText: new RegExp(`^${RegExp.escape(id)}-`) }).waitFor();
+  await page.locator('.file', { hasText: new RegExp(`^${escapeRegExp(id)}-`) }).waitFor();
 }
 
 export async function write(page: Page, text: string): Promise<void> {

@@ -5,7 +5,7 @@ export const receivedCount = (): Int32Array => new Int32Array(new SharedArrayBuf
 
 /** About 1 µs. */
 export function backOff(): void {
-  for (let pauses = 0; pauses < 32; pauses++) Atomics.pause();
+  for (let pauses = 0; pauses < 32; pauses++) (Atomics as { pause?: () => void }).pause?.();
 }
 
 /** Keeps at most 1,024 messages in flight, as many as a ring holds. */
