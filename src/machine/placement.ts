@@ -1,5 +1,6 @@
 import { nearestName } from './nearest-name.ts';
 import { formatInOrder, formatList, parseList } from './parse-list.ts';
+import { maskCure } from './placement/mask-cure.ts';
 import { compactOrder, coresOrder, type PlacementOrder, scatterOrder } from './placement/placement-order.ts';
 import { findPair, PAIR_POLICIES } from './placement/placement-pairs.ts';
 import { PlacementRefused } from './placement/placement-refused.ts';
@@ -147,13 +148,14 @@ function ofKind(topology: Topology, policy: string, usable: readonly Cpu[]): { n
   if (cpus.length === 0)
     throw new PlacementRefused(
       `There is no allowed CPU for ${policy} among CPUs ${formatList(usable.map((cpu) => cpu.id))}`,
-      `allow one of ${formatList(kinds[index].cpus)}.`,
+      maskCure(topology, kinds[index].cpus, `allow one of ${formatList(kinds[index].cpus)}`),
     );
   return { name, cpus };
 }
 
 /** The usable CPUs of the policy's NUMA node. */
-function ofNode({ numa }: Topology, policy: string, usable: readonly Cpu[]): readonly Cpu[] {
+function ofNode(topology: Topology, policy: string, usable: readonly Cpu[]): readonly Cpu[] {
+  const { numa } = topology;
   const node = numa.find(({ id }) => policy === `${NODE}${id}`);
   const cpus = usable.filter((cpu) => node !== undefined && cpu.numa === node.id);
   if (cpus.length > 0) return cpus;
@@ -165,7 +167,7 @@ function ofNode({ numa }: Topology, policy: string, usable: readonly Cpu[]): rea
       : 'has no CPU that this process may use';
   throw new PlacementRefused(
     `Expected a NUMA node with usable CPUs, found "${policy}", which ${fault}`,
-    `use ${choices.join(' or ') || 'cores'}.`,
+    maskCure(topology, node?.cpus ?? [], `use ${choices.join(' or ') || 'cores'}`),
   );
 }
 
@@ -188,7 +190,7 @@ function explicitCpus(topology: Topology, list: string): Cpu[] {
       if (!cpu || fault)
         throw new PlacementRefused(
           `Expected CPUs from ${usable || 'none'}, found ${id}, which ${fault}`,
-          'choose others.',
+          maskCure(topology, cpu?.online ? [id] : [], 'choose others'),
         );
       if (chosen.includes(cpu))
         throw new PlacementRefused(`Expected each CPU once in "${list}", found CPU ${id} twice`, 'drop one.');

@@ -1,8 +1,7 @@
 import { commandLine } from '../../io/command-line.ts';
 import { formatList } from '../parse-list.ts';
 import { nameCpus } from '../placement/name-cpus.ts';
-import { readCpuset } from '../topology/allowed.ts';
-import { orDoubt } from '../topology/doubts.ts';
+import { reachableCpus } from '../topology/reachable.ts';
 import { percent, sumOf, timeInWindow } from './cpu-time.ts';
 import { allowedCpus, type Examination, onlineCpus } from './examination.ts';
 import { type Check, findings } from './finding.ts';
@@ -133,14 +132,8 @@ function widen(seen: Examination): string | null {
     : null;
 }
 
-/** Set in the jobs of Slurm, PBS and LSF. */
-const BATCH_JOBS = ['SLURM_JOB_ID', 'PBS_JOBID', 'LSB_JOBID'];
-
-/** CPUs that `taskset` may give: not those outside the cgroup's set, nor those that a batch system gave to others. */
-function reachable(seen: Examination): number[] {
-  if (BATCH_JOBS.some((name) => seen.env[name])) return allowedCpus(seen);
-  const inGroup = orDoubt(() => readCpuset(seen.read).cpus, 'CPUs of the cgroup', []);
-  return onlineCpus(seen).filter((cpu) => inGroup?.includes(cpu) ?? true);
+function reachable({ topology, read, env }: Examination): number[] {
+  return reachableCpus(topology, read, env);
 }
 
 /** Subject and verb: `CPU 2 is`, `CPUs 2-3 are`. */
