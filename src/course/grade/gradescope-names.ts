@@ -1,5 +1,5 @@
 /** The students' names in Gradescope's export of an assignment, whose folders are only called `submission_<id>`. */
-import { parse, YAMLError } from 'yaml';
+import { parseAllDocuments, YAMLError } from 'yaml';
 import { z } from 'zod';
 import { UnreadableFile } from '../../io/user-file.ts';
 import { studentText } from './student-text.ts';
@@ -22,19 +22,30 @@ const FIX = 'export the submissions again';
 export function gradescopeNames(content: Buffer | UnreadableFile): Map<string, string[]> | UnreadableFile {
   const text = studentText(content);
   if (text instanceof UnreadableFile) return text;
-  let document: unknown;
+  let documents: unknown[];
   try {
-    document = parse(text, YAML_OPTIONS);
+    documents = valuesIn(text);
   } catch (cause) {
     const line = cause instanceof YAMLError && cause.linePos ? ` in line ${cause.linePos[0].line}` : '';
     return new UnreadableFile(`invalid YAML${line}`, { cause, fix: FIX });
   }
-  const { data } = METADATA.safeParse(document);
+  const { data } = z.array(METADATA).min(1).safeParse(documents);
   if (data === undefined) return new UnreadableFile('a file that does not list the submitters', { fix: FIX });
   return new Map(
-    Object.entries(data).map(([folder, { ':submitters': submitters }]) => [
-      folder,
-      submitters.flatMap((submitter) => submitter[':name'] || submitter[':email'] || submitter[':sid'] || []),
-    ]),
+    data
+      .flatMap((submissions) => Object.entries(submissions))
+      .map(([folder, { ':submitters': submitters }]) => [
+        folder,
+        submitters.flatMap((submitter) => submitter[':name'] || submitter[':email'] || submitter[':sid'] || []),
+      ]),
   );
+}
+
+/** After a grader's output that ends in empty lines, Gradescope may end the YAML document and go on in another. */
+function valuesIn(text: string): unknown[] {
+  const values = parseAllDocuments(text, YAML_OPTIONS).map((document) => {
+    if (document.errors.length > 0) throw document.errors[0];
+    return document.toJS(YAML_OPTIONS);
+  });
+  return values.filter(Boolean);
 }

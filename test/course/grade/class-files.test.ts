@@ -51,6 +51,17 @@ test("Gradescope's export names each submitter, and a student's own file of that
   });
 });
 
+test.for(['...\n', '---\n', '...\n---\n'])('the metadata may have several documents, split by %j', async (marker) => {
+  const entry = (id: number, name: string) =>
+    `submission_${id}:\n  :submitters:\n  - :name: ${name}\n  :output: |+\n    Done\n\n`;
+  const names = await namesIn({
+    'submission_metadata.yml': `---\n${entry(11, 'Zoë')}${marker}${entry(12, 'Ben')}${marker}`,
+    'submission_11/answers.md': '',
+    'submission_12/answers.md': '',
+  });
+  expect(names).toEqual({ submission_11: 'Zoë', submission_12: 'Ben' });
+});
+
 test('an export is found in its zip file, even with one submission', async () => {
   const zip = await zipOf({
     'assignment_5_export/submission_metadata.yml': METADATA,
