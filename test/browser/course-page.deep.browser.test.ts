@@ -206,6 +206,7 @@ export default defineExercise({ id: '20.1', title: 'Double', task: 'Double it.',
       writeFileSync(join(cwd, '0.1-pass-it-on.ts'), '// é', 'latin1');
       expect(await load(page, join(cwd, '0.1-pass-it-on.ts'))).toMatch(/was not loaded.*not valid UTF-8/);
       expect(await editorText(page)).toBe('// begun here');
+      page.once('dialog', (dialog) => dialog.accept());
       expect(await load(page, archive)).toMatch(/^Loaded 0\.1.*Earlier versions/);
       expect(await editorText(page)).toContain('// größer 😀 in another tab');
       await page.getByText('Earlier versions', { exact: true }).click();

@@ -86,7 +86,7 @@ describeInBrowser("work on the course's page", ({ folder, visit }) => {
       await load(page, path('bob.zip'));
       expect(await stored()).toEqual(before);
 
-      page.once('dialog', (dialog) => dialog.accept());
+      page.on('dialog', (dialog) => dialog.accept());
       await load(page, path('bob.zip'));
       expect([await editorText(page), await page.getByLabel('Your name').inputValue()]).toEqual(['// by Bob', 'Ada']);
     });
@@ -143,6 +143,29 @@ describeInBrowser("work on the course's page", ({ folder, visit }) => {
     });
   });
 
+  test('a result survives following a link and going back, but not Clear work', LONG, async () => {
+    await visit(`${first}#0.1`, {}, async (page) => {
+      const verdict = page.locator('.bench .result[role=status]');
+      const failure = await grade(page, tokenRing(''));
+      const evidence = await page.locator('.evidence').textContent();
+      const leaveAndReturn = async (): Promise<void> => {
+        await page.locator('.prose a[href="#lesson/0"]').click();
+        await verdict.waitFor({ state: 'detached' });
+        await page.goBack();
+      };
+      await leaveAndReturn();
+      expect([await verdict.textContent(), await page.locator('.evidence').textContent()]).toEqual([failure, evidence]);
+      expect(await page.locator('.outdated').count()).toBe(0);
+
+      await write(page, '// changed');
+      await leaveAndReturn();
+      expect([await verdict.textContent(), await page.locator('.outdated').count()]).toEqual([failure, 1]);
+      await clearWork(page);
+      await page.locator('.cm-content').getByText('TODO 0.1').waitFor();
+      expect(await verdict.textContent()).not.toBe(failure);
+    });
+  });
+
   test('a file that is too large is rejected with the limit', LONG, async () => {
     writeFileSync(path('0.1-pass-it-on.ts'), Buffer.alloc(2 ** 21, ' '));
     await visit(`${first}#0.1`, {}, async (page) => {
@@ -176,11 +199,12 @@ describeInBrowser("work on the course's page", ({ folder, visit }) => {
       expect(await items.count()).toBeGreaterThan(0);
       expect(await items.getByRole('textbox').count()).toBe(await items.count());
       await items.getByRole('textbox').last().fill('It is fair enough.');
-      expect(await page.locator('.discussion table:visible, .discussed:visible').count()).toBe(0);
+      const answers = page.locator('.discussion ~ details:visible');
+      expect(await page.locator('.discussion table:visible').or(answers).count()).toBe(0);
       await predictAll(page, '2');
       await showResults(page);
       expect(await page.locator('.discussion table:visible').count()).toBeGreaterThan(0);
-      expect(await page.locator('.discussed:visible').count()).toBe(await page.locator('.discussion').count());
+      expect(await answers.count()).toBe(await page.locator('.discussion').count());
       await download(page, path('class/ada.zip'));
     });
     await exercise(folder(), 'grade', 'class', 'lab:locks', '--out', 'marks');

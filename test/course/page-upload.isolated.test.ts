@@ -1,4 +1,4 @@
-/** Loading a download asks before it replaces code that has passed. */
+/** Loading a download asks before it replaces any code that differs. */
 import { strToU8, zipSync } from 'fflate';
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { CourseData } from '../../src/course/browser/data.ts';
@@ -36,26 +36,32 @@ beforeEach(() => {
 });
 
 test.for([
-  [false, 'passed'],
-  [true, 'older'],
-] as const)('the answer %s leaves the code "%s", and the rest is loaded', async ([answer, text]) => {
+  [false, ['passed', 'started']],
+  [true, ['older', 'loaded']],
+] as const)('the answer %s leaves the code %j, and the rest is loaded', async ([answer, expected]) => {
   confirm.mockReturnValue(answer);
-  await upload([downloadOf('older')], COURSE);
-  expect(confirm).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('for 0.1 has passed'));
-  expect(texts()).toEqual([text, 'loaded']);
+  await upload([downloadOf('older', { 'hints/0.1': '2' })], COURSE);
+  expect(confirm).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/0\.1 and 0\.2 .* for 0\.1 has passed/));
+  expect([texts(), workOn('0.1', []).hints]).toEqual([expected, 2]);
 });
 
-test('nothing is asked if the code is the same, or has changed since it passed', async () => {
-  await upload([downloadOf('passed')], COURSE);
+test('it also asks if the code has changed since it passed', async () => {
   workOn('0.1', []).text = 'changed';
-  await upload([downloadOf('older')], COURSE);
+  await upload([downloadOf('passed')], COURSE);
+  expect(confirm).toHaveBeenCalledExactlyOnceWith(expect.not.stringContaining('has passed'));
+  expect(texts()).toEqual(['changed', 'started']);
+});
+
+test('nothing is asked about code that is the same, or that is still the stub', async () => {
+  const exercises = [{ id: '0.2', stub: 'started' }];
+  await upload([downloadOf('passed')], { ...COURSE, exercises } as unknown as CourseData);
   expect(confirm).not.toHaveBeenCalled();
-  expect(texts()).toEqual(['older', 'loaded']);
+  expect(texts()).toEqual(['passed', 'loaded']);
 });
 
 test('of two downloads that are loaded together, the second asks too', async () => {
   store.clear();
   confirm.mockReturnValue(false);
-  await upload([downloadOf('passed', { 'version/0.1/2026/passed/0': 'passed' }), downloadOf('older')], COURSE);
+  await upload([downloadOf('passed'), downloadOf('older')], COURSE);
   expect(texts()).toEqual(['passed', 'loaded']);
 });

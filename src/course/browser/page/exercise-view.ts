@@ -17,6 +17,13 @@ const REASONS: Readonly<Record<Reason, string>> = {
   replaced: 'replaced',
 };
 
+/** By the id of an exercise: its last run, whose result is shown again when the learner comes back. */
+const lastAttempts = new Map<string, Attempt>();
+
+export function forgetResults(): void {
+  lastAttempts.clear();
+}
+
 export class ExerciseView implements View {
   readonly title: string;
   readonly root: HTMLElement;
@@ -64,6 +71,13 @@ export class ExerciseView implements View {
     this.#editor.reveal(firstOpenHole(this.#work.text) ?? 1);
   }
 
+  attached(): void {
+    this.#attempt = lastAttempts.get(this.#exercise.id) ?? null;
+    if (this.#attempt === null) return;
+    this.#result.markOutdated(this.#attempt.text !== this.#editor.text);
+    this.#showResult(this.#attempt);
+  }
+
   refresh(): void {
     this.#editor.text = this.#work.text;
     setText(this.#status, this.#work.status);
@@ -84,7 +98,7 @@ export class ExerciseView implements View {
 
   remove(): void {
     this.#isRemoved = true;
-    this.#attempt?.end(null);
+    this.#attempt?.end('You left the exercise while it was running.');
     this.#result.clear();
     this.#scheduler?.remove();
     this.#editor.remove();
@@ -158,6 +172,7 @@ export class ExerciseView implements View {
     this.#attempt?.end(null);
     const attempt: Attempt = new Attempt(this.#course, this.#exercise, this.#editor.text, () => this.#show(attempt));
     this.#attempt = attempt;
+    lastAttempts.set(this.#exercise.id, attempt);
     this.#result.markOutdated(false);
     this.#show(attempt);
     this.#result.verdict.scrollIntoView({ block: 'nearest' });
@@ -168,11 +183,15 @@ export class ExerciseView implements View {
     if (this.#isRemoved) return;
     setText(this.#run, attempt.hasEnded ? 'Run' : 'Stop');
     if (attempt.hasPassed) this.#work.keep(attempt.left.size > 0 ? 'passed-here' : 'passed', attempt.text);
+    this.#showResult(attempt);
+    if (attempt.hasEnded) this.refresh();
+  }
+
+  #showResult(attempt: Attempt): void {
     const { line = null, sentence = '' } = failureOf(attempt) ?? {};
     // After an edit, the line may be another one.
     this.#editor.mark(attempt.text === this.#editor.text ? line : null, sentence);
     this.#result.show(attempt);
-    if (attempt.hasEnded) this.refresh();
   }
 }
 

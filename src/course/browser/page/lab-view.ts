@@ -2,7 +2,7 @@
 import { element } from '../../../check/play/page/element.ts';
 import { showCharts } from '../../../report/page/live-charts.ts';
 import { type HandoutQuestion, labExplanation, labPrediction } from '../../written-answers.ts';
-import type { PageDiscussion, PageLab, PageQuestion, PageRound } from '../data.ts';
+import type { PageDiscussion, PageFigures, PageLab, PageQuestion, PageRound } from '../data.ts';
 import { button, type View, withMarkup } from './markup.ts';
 import { store } from './store.ts';
 import { addEarlierAnswers, answerField, siblingsInSection } from './written-fields.ts';
@@ -21,14 +21,18 @@ export function labView(lab: PageLab): View {
   return { title: lab.title, root, attached: () => drawRevealed(lab), remove: () => showCharts({}) };
 }
 
+/** The figures and model answers of a discussion would give away the predictions above it, so it waits for those. */
 function drawRevealed(lab: PageLab): void {
-  const revealed = lab.rounds.filter((round) => isRevealed(lab, round));
-  // The figures and model answers of a discussion would give the answers to predictions away.
-  const hasPredicted = revealed.length === lab.rounds.length;
-  for (const part of document.querySelectorAll<HTMLElement>('.discussion > div, .discussed'))
-    part.hidden = !hasPredicted;
-  for (const part of document.querySelectorAll<HTMLElement>('.discussion > p')) part.hidden = hasPredicted;
-  const shown = hasPredicted ? [...revealed, ...lab.discussions] : revealed;
+  const shown: PageFigures[] = lab.rounds.filter((round) => isRevealed(lab, round));
+  for (const [at, place] of document.querySelectorAll('.discussion').entries()) {
+    const discussion = lab.discussions[at];
+    const hasPredicted = lab.rounds.slice(0, discussion.roundsAbove).every((round) => isRevealed(lab, round));
+    const [note, figures] = place.children;
+    const answers = siblingsInSection(place, 'nextElementSibling').filter(({ tagName }) => tagName === 'DETAILS');
+    note.toggleAttribute('hidden', hasPredicted);
+    for (const part of [figures, ...answers]) part.toggleAttribute('hidden', !hasPredicted);
+    if (hasPredicted) shown.push(discussion);
+  }
   showCharts(Object.assign({}, ...shown.map(({ charts }) => charts)));
 }
 
@@ -36,8 +40,6 @@ function drawRevealed(lab: PageLab): void {
 function addDiscussion({ questions, html }: PageDiscussion, place: Element): void {
   const note = element('p', { class: 'controls' }, 'The recorded results appear here after your predictions above.');
   place.append(note, withMarkup('', html));
-  for (const answers of siblingsInSection(place, 'nextElementSibling'))
-    if (answers instanceof HTMLDetailsElement) answers.classList.add('discussed');
   for (const [at, item] of [...(place.nextElementSibling?.children ?? [])].entries())
     item.append(answerField(questions[at], 'Your explanation'));
 }

@@ -3,7 +3,7 @@ import { element, setText } from '../../../check/play/page/element.ts';
 import type { CourseData } from '../data.ts';
 import { download } from './download.ts';
 import { forgetUndoHistories } from './editor.ts';
-import { ExerciseView } from './exercise-view.ts';
+import { ExerciseView, forgetResults } from './exercise-view.ts';
 import { labView } from './lab-view.ts';
 import { lessonView } from './lesson-view.ts';
 import { button, type View, withMarkup } from './markup.ts';
@@ -54,6 +54,7 @@ function start(course: CourseData): void {
     view?.remove?.();
     view = undefined;
     forgetUndoHistories();
+    forgetResults();
     hasUnsavedWork &&= store.keys().length > 0;
     setText(message, '');
     container.replaceChildren(topBar(course), main);
@@ -171,8 +172,8 @@ function otherView(course: CourseData, route: string): View {
   return found ? { title: found.title, root: withMarkup('prose document', found.html) } : syllabusView(course);
 }
 
-// The newest function that the graders use.
-if ('escape' in RegExp)
+// The iterator helpers are the newest feature that the graders use.
+if ('Iterator' in globalThis)
   unpack('course')
     .json()
     .then(start)

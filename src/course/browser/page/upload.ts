@@ -68,15 +68,17 @@ function chooseSources(sources: readonly Source[], { fileNames }: CourseData, no
   });
 }
 
-/** Asks before code that has passed is replaced, because the next download would hand in the other code. Returns the ids to keep. */
+/** Asks before the learner's code is replaced, because the next download would hand in the other code. Returns the ids to keep. */
 function confirmReplacing(sources: readonly Source[], fileName: string, { exercises }: CourseData): string[] {
-  const passed = sources.flatMap(({ id, text }) => {
+  const differing = sources.filter(({ id, text }) => workOn(id, exercises).differsFrom(text)).map(({ id }) => id);
+  if (differing.length === 0) return [];
+  const passed = differing.filter((id) => {
     const work = workOn(id, exercises);
-    return work.hasPassed && !work.isChanged && work.text !== text ? id : [];
+    return work.hasPassed && !work.isChanged;
   });
-  if (passed.length === 0) return [];
-  const question = `Your code for ${listed(passed)} has passed. Replace it with the code in ${fileName}? If you cancel, your code stays, and everything else is loaded.`;
-  return confirm(question) ? [] : passed;
+  const warning = passed.length > 0 ? ` Your code for ${listed(passed)} has passed.` : '';
+  const question = `The code for ${listed(differing)} in ${fileName} differs from yours.${warning} Replace yours? If you cancel, your code stays, and everything else is loaded.`;
+  return confirm(question) ? [] : differing;
 }
 
 /** Asks before the work of two students is mixed, which cannot be undone. */

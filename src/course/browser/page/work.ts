@@ -46,10 +46,15 @@ export class Work {
     if (text !== this.text) store.set(FILE_KEY + this.exercise.id, text);
   }
 
+  /** Whether the learner has written code, and that code is not this text. */
+  differsFrom(text: string): boolean {
+    return this.text !== text && this.text !== this.exercise.stub;
+  }
+
   /** Keeps the old text as a version. Returns whether there was one to keep. */
   replace(text: string): boolean {
     const old = this.text;
-    const isOwn = old !== text && old !== this.exercise.stub;
+    const isOwn = this.differsFrom(text);
     if (isOwn && !this.versions.some((version) => version.text === old)) this.keep('replaced', old);
     this.text = text;
     return isOwn;
