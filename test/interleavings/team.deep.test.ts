@@ -22,16 +22,13 @@ const budget = {
   required: { bound: 2, timeoutMs: Infinity },
 };
 const LENGTH = 3;
-/** The last check for writes needs every member, and the caller blocks for it. */
-const CHECK_ALL = ASYNC | STATIC;
-
 /** With plain accesses, so a missing synchronization is a data race. */
 function increment(from: number, to: number, cells: unknown, amount: number): void {
   for (let i = from; i < to; i++) (cells as Float64Array)[i] += amount;
 }
 
 function work(library: Library, memory: parts.TeamMemory, self: number): void {
-  const data = { value: memory.partials, isTiny: true, requireUnchanged() {}, restore() {} } as unknown as DataCopy;
+  const data = { value: memory.partials, requireUnchanged() {}, restore() {} } as unknown as DataCopy;
   library.runLoop(memory, self, new library.BoundBodies([increment], data, memory.args, true), () => {});
 }
 
@@ -46,11 +43,9 @@ const caller =
         memory,
         { body: 0, from: 0, to: LENGTH, grain: 1, isStatic, keeps: parts.NOTHING, args: [2 ** round] },
         LENGTH,
-        true,
       );
       own.fork(kind);
-      if (kind === CHECK_ALL && round > 0) own.join();
-      else if (kind & ASYNC) await own.joinAsync();
+      if (kind & ASYNC) await own.joinAsync();
       else {
         work(library, memory, 0);
         own.join();
@@ -59,7 +54,7 @@ const caller =
       for (let i = 0; i < LENGTH; i++) assert.equal(memory.partials[i], 2 ** (round + 1) - 1);
     }
     running().refs.delete(own);
-    own.announceData(); // ends the members
+    library.announce(memory.control); // ends the members
   };
 
 const member =
@@ -96,11 +91,11 @@ function ownData(kinds: readonly number[]): TeamScenario {
   const main: Thread = (memory, { library }) => {
     const own = new library.Caller(memory.control, 2);
     for (const [round, kind] of kinds.entries()) {
-      own.announceData();
+      library.announce(memory.control);
       memory.args[0] = 2 * round + 1;
       own.fork(kind);
       own.join();
-      own.announceData();
+      library.announce(memory.control);
     }
   };
   const reader: Thread = (memory, { library }) => {
@@ -117,7 +112,6 @@ function ownData(kinds: readonly number[]): TeamScenario {
 const SCENARIOS = {
   'loops with their own data': ownData([0, STATIC, 0]),
   'a static async loop': rounds(2, [ASYNC | STATIC], [0, 1]),
-  'a check after a blocking loop': rounds(2, [0, CHECK_ALL], [0, 1]),
   'a member dies in a static loop': death(STATIC),
   'a member dies in a dynamic loop': death(0),
   'dynamic loops': rounds(2, [0, 0, 0], [1]),

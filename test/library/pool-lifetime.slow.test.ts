@@ -247,8 +247,8 @@ test('a thread ends after idleTimeoutMs without a task, and by default never', a
 
   vi.advanceTimersByTime(100);
   const next = threadOf(timed); // while the thread is ending
-  expect(started).toHaveLength(2);
-  expect([await next, started[0].threadId, await threadOf(kept)]).toEqual([started[2].threadId, -1, ids[1]]);
+  await once(started[0], 'exit');
+  expect([await next, await threadOf(kept)]).toEqual([started[2].threadId, ids[1]]);
 });
 
 test('after an idle timeout, each call starts one thread, which replays broadcasts first', async () => {

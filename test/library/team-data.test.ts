@@ -163,3 +163,38 @@ test('an array with holes and a named property is not mistaken for a changed one
   Object.assign(copy.value as object, { unit: 'km' });
   expect(copy.restore()).toBe(copy.value);
 });
+
+test.for(['for', 'forAsync'] as const)(
+  '%s fails for its own write, however many loops came before it',
+  async (method) => {
+    threads.setData({ rows: [[1], [2]], large: Array.from({ length: 5000 }, () => ({ rate: 1 })) } as never);
+    for (const writer of [0, 1]) {
+      for (let loop = 0; loop < 5; loop++) await threads[method]('writeAt', EACH, -1);
+      await expect(async () => threads[method]('writeAt', EACH, writer)).rejects.toThrow('has written to data.rows.1,');
+      expect(threads.collect('firstOfRow', EACH, 1)).toEqual([2, 2]);
+    }
+  },
+);
+
+test.each([{}, { error: new Error('needs notes') }])('frozen parts stay frozen in each copy: %o', async (more) => {
+  const source = `export default (from, to, { table, open }) =>
+    [table, table.list, table.inner, table.byId, open, open.at, open.at.row].map(Object.isFrozen);`;
+  const table = Object.freeze({ list: Object.freeze([1.5, 2]), inner: {}, byId: Object.freeze(new Map()) });
+  const data = { table, open: { at: { row: Object.freeze(['a']) } }, ...more };
+  await using loops = await team(`data:text/javascript,${encodeURIComponent(source)}`, { threads: 2, data });
+  const expected = Array(2).fill([true, true, false, true, false, false, true]);
+  expect([loops.collect('default', EACH), loops.collect('default', { ...EACH, data })]).toEqual([expected, expected]);
+});
+
+test('freezing spares only what cannot change from the check', () => {
+  const createData = () => ({ inner: { count: 0 }, at: Object.freeze(new Date(5)), ids: Object.freeze(new Set()) });
+  const copy = copyOf(Object.freeze({ ...createData(), sealed: Object.seal([1]) }));
+  const { inner, at, ids, sealed } = copy.value as ReturnType<typeof createData> & { sealed: number[] };
+  inner.count++;
+  expect(() => copy.requireUnchanged()).toThrow('has written to data.inner,');
+  at.setTime(6);
+  expect(() => copy.requireUnchanged()).toThrow('has written to data.at,');
+  sealed[0] = 2;
+  expect(() => copy.requireUnchanged()).toThrow('has written to data.sealed,');
+  expect(() => ids.add(1)).toThrow('has written to data.ids,');
+});

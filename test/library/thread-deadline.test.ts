@@ -1,4 +1,4 @@
-/** A thread of a pool or team ends as a Worker does, within `closeTimeoutMs`. thread-endings.slow.test.ts has the program's end. */
+/** A thread of a pool or team ends as a Worker does, unless the user sets a limit. program-end.test.ts has the program's end. */
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -10,12 +10,12 @@ const TICKING = moduleOf('export default () => void setInterval(() => {}, 1000)'
 
 /** Each calls the module's default export once on each of two other threads, and returns what closes them. */
 const OWNERS = {
-  async pool(module: string, closeTimeoutMs: number, argument = 0) {
+  async pool(module: string, closeTimeoutMs?: number, argument = 0) {
     const workers = pool({ threads: 2, closeTimeoutMs });
     await workers.broadcast(argument, module, { replay: false });
     return workers;
   },
-  async team(module: string, closeTimeoutMs: number, argument = 0) {
+  async team(module: string, closeTimeoutMs?: number, argument = 0) {
     const threads = await team(module, { threads: 2, closeTimeoutMs });
     await threads.forAsync('default', { to: 2, schedule: 'static' }, argument);
     return threads;
@@ -48,17 +48,14 @@ for (const [name, start] of Object.entries(OWNERS)) {
         socket.on('data', () => (--left > 0 ? socket.write('record') : socket.end()));
       }`);
     const warnings = collectWarnings();
-    const owner = await start(client, Number.POSITIVE_INFINITY, (server.address() as { port: number }).port);
+    const owner = await start(client, undefined, (server.address() as { port: number }).port);
     await owner.close();
     expect([received, warnings]).toEqual([6, []]);
   });
 
-  test(`a ${name} terminates threads that an interval keeps alive, with one warning`, async () => {
-    const [warnings, owner] = [collectWarnings(), await start(TICKING, 20)];
-    await owner.close();
-    expect(warnings).toMatchObject([
-      { code: 'CROSSCORE_THREAD_KEPT_ALIVE', message: expect.stringMatching(/a timer .* 20 ms.*unref.*force/) },
-    ]);
+  test(`a ${name}'s close() is rejected if closeTimeoutMs cuts a timer off`, async () => {
+    const owner = await start(TICKING, 20);
+    await expect(owner.close()).rejects.toHaveProperty('code', 'ERR_CROSSCORE_TIMEOUT');
   });
 
   test(`a ${name}'s close() is rejected if I/O is pending at the deadline`, async () => {
@@ -69,20 +66,26 @@ for (const [name, start] of Object.entries(OWNERS)) {
   });
 
   test(`force cuts a ${name}'s wait short, without a warning`, async () => {
-    const [warnings, owner] = [collectWarnings(), await start(TICKING, Number.POSITIVE_INFINITY)];
+    const [warnings, owner] = [collectWarnings(), await start(TICKING)];
     await expect(owner.close({ drain: true } as never)).rejects.toThrow('found drain');
     await Promise.all([owner.close(), owner.close({ force: true })]);
     expect(warnings).toEqual([]);
   });
 }
 
-test("a thread's idle Worker is named in the warning, and is no error", async () => {
-  const nesting = moduleOf(`import { Worker } from 'node:worker_threads';
-    export default () => void new Worker('setInterval(() => {}, 1000)', { eval: true });`);
-  const [warnings, workers] = [collectWarnings(), pool({ threads: 1, closeTimeoutMs: 200 })];
-  await workers.run(0, nesting);
-  await workers.close();
-  expect(warnings).toMatchObject([{ message: expect.stringContaining('a Worker') }]);
+test('a thread that is ending leaves its place to a new one at once', async () => {
+  const workers = pool({ threads: 1, idleTimeoutMs: 10, replaceAfterMs: Number.POSITIVE_INFINITY });
+  const module = moduleOf(`import { threadId } from 'node:worker_threads';
+    export default () => setInterval(() => {}, 1000) && threadId;`);
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  onTestFinished(() => workers.close({ force: true }));
+  const ids = new Set([await workers.run(0, module)]);
+  vi.advanceTimersByTime(10);
+  ids.add(await workers.run(0, module));
+  vi.advanceTimersByTime(10);
+  for (const id of await workers.broadcast(0, module, { replay: false })) ids.add(id);
+  expect(ids.size).toBe(3);
 });
 
 test("force rejects a team's running and queued loops", async () => {

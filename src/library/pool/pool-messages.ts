@@ -3,6 +3,7 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { i32, Words } from '../../contract.ts';
 import type { ErrorCode } from '../memory/errors.ts';
+import type { EndLink } from '../threads/end-link.ts';
 import { perThread } from '../threads/host.ts';
 import type { Pinning } from '../threads/pinning.ts';
 import type { Notes, Packed } from '../values/notes.ts';
@@ -23,20 +24,14 @@ export interface Seat {
   readonly port: MessagePort;
   /** What the thread tells the pool apart from its replies. */
   readonly status: Words;
-  /** For `exitAfter`. */
-  readonly closeTimeoutMs: number;
-  readonly keptAliveBy: Words;
+  readonly end: EndLink;
 }
 
 /** The words of the status. The first is the index of the item of a map that the thread is running + 1; 0: none. */
 export const ITEM = 0;
 /** 1 while it writes results to a shared `into`. */
 export const IS_WRITING = 1;
-/** 1 once it has run its `exit` listeners. */
-export const HAS_ENDED = 2;
-/** 1 if an uncaught error has ended it. It is valid once HAS_ENDED is set. */
-export const HAS_CRASHED = 3;
-export const STATUS_WORDS = 4;
+export const STATUS_WORDS = 2;
 
 /** An exported function. */
 export interface Target extends Encoding {
@@ -55,17 +50,6 @@ export const CALL = 0;
 export const CHUNK = 1;
 /** The value is a `Target`, which later requests name by its id. */
 export const DEFINE = 2;
-/** The thread exits once its event loop is empty. The value is one of the next four endings. */
-export const EXIT = 3;
-
-/** The pool was garbage-collected. That must not change what a program does, so the thread has no time limit. */
-export const COLLECTED = 0;
-/** The pool goes on without the thread, which gets `closeTimeoutMs`, and more while it has pending I/O. */
-export const RETIRED = 1;
-/** The pool is closed, and the thread gets `closeTimeoutMs`. */
-export const CLOSED = 2;
-/** As CLOSED, but the pool's own thread is exiting, and forwards no more output. */
-export const PROGRAM_ENDED = 3;
 
 /** The headers of replies. This one answers a request that was withdrawn or has no result. */
 export const PASSED = 0;

@@ -19,12 +19,13 @@ export interface PoolOptions {
   readonly maxQueue?: number | undefined;
   /**
    * How long `close()` and the end of the program wait for an abandoned task, and then for a thread's timers, connections
-   * and writes, before they terminate the thread. Pending work has no time limit. Default: 5,000.
+   * and writes, before they terminate the thread. Pending work has no time limit. Default: 5,000 for an abandoned task, and
+   * no limit for the rest.
    */
   readonly closeTimeoutMs?: number | undefined;
   /**
    * How long items and calls that were aborted, or whose map has failed, may hold all threads before the pool replaces
-   * these threads for work that waits. Default: 3,000. With `Infinity`, the pool never has more than `threads`.
+   * these threads for work that waits. Default: 3,000. With `Infinity`, no more than `threads` tasks ever run at once.
    */
   readonly replaceAfterMs?: number | undefined;
   /**
@@ -56,6 +57,7 @@ export interface Settings {
   readonly threads: number;
   readonly maxQueue: number;
   readonly closeTimeoutMs: number;
+  readonly abandonedTimeoutMs: number;
   readonly replaceAfterMs: number;
   readonly replaceWhen: 'all' | 'any';
   readonly idleTimeoutMs: number;
@@ -74,7 +76,7 @@ export function settingsOf(options: PoolOptions): Settings {
   const {
     threads = pin?.cpus.length ?? availableCpus(),
     maxQueue = Number.POSITIVE_INFINITY,
-    closeTimeoutMs = 5000,
+    closeTimeoutMs = Number.POSITIVE_INFINITY,
     replaceAfterMs = 3000,
     replaceWhen = 'all',
     idleTimeoutMs = Number.POSITIVE_INFINITY,
@@ -91,6 +93,7 @@ export function settingsOf(options: PoolOptions): Settings {
     threads,
     maxQueue,
     closeTimeoutMs,
+    abandonedTimeoutMs: options.closeTimeoutMs ?? 5000,
     replaceAfterMs,
     replaceWhen,
     idleTimeoutMs,

@@ -4,7 +4,7 @@
  * Every event (work arrives or settles, a thread replies or exits, a timer expires, the pool is closed or dropped) changes
  * the state and then calls `#update`, which derives all that must happen from the state alone.
  *
- * The states of a thread. At most `threads` are in states other than "replaced". From each, the thread may also exit by
+ * The states of a thread. At most `threads` are in states other than the last two. From each, the thread may also exit by
  * itself, which fails the task that it runs.
  *
  * | state     | test                     | gets tasks   | next state                                                      |
@@ -16,9 +16,8 @@
  * | abandoned | isAbandoned              | no           | idle; stuck after replaceAfterMs                                |
  * | stuck     | isStuck                  | no           | idle; replaced if a broadcast waits for it, or other work waits |
  * |           |                          |              | and all `threads` are stuck (or `replaceWhen` is 'any')         |
- * | replaced  | isReplaced               | no           | exits when its task ends                                        |
- * | ending    | isRetired && !isReplaced | no           | exits when its event loop is empty, or after closeTimeoutMs;    |
- * |           |                          |              | replaced after replaceAfterMs                                   |
+ * | replaced  | isReplaced && !isEnding  | no           | ending when its task ends                                       |
+ * | ending    | isEnding                 | no           | exits when its event loop is empty (threads/end-link.ts)        |
  *
  * The states of the pool. `terminate` rejects the pending work and interrupts all threads, in any state.
  *
@@ -28,12 +27,12 @@
  * | draining | #isDraining && #hasPendingWork  | ending when the last work has settled                                   |
  * | ending   | #isDraining && !#hasPendingWork | ended when all threads have exited or only serve streams. Idle ones     |
  * |          |                                 | are asked to end. After `close`, abandoned tasks are terminated after   |
- * |          |                                 | closeTimeoutMs                                                          |
+ * |          |                                 | abandonedTimeoutMs                                                      |
  * | ended    | ending, and no awaited thread   | none; `close` resolves                                                  |
  */
 import { AsyncResource } from 'node:async_hooks';
 import { codedError } from '../memory/errors.ts';
-import { warnKeptAlive } from '../threads/end-deadline.ts';
+import { EndWarnings } from '../threads/end-warnings.ts';
 import { availableCpus } from '../threads/pinning.ts';
 import { failAtProgramEnd } from '../threads/program-end.ts';
 import { type Entry, Queue } from '../waiting/queue.ts';
@@ -41,7 +40,7 @@ import { isTurnDue, takeTurn } from '../waiting/turns.ts';
 import { Broadcast, Part, type PinnedCall } from './pool-broadcast.ts';
 import { Call, type CallListener } from './pool-call.ts';
 import { Job } from './pool-job.ts';
-import { CLOSED, COLLECTED, RETIRED, type Target, type Task } from './pool-messages.ts';
+import type { Target, Task } from './pool-messages.ts';
 import type { Settings } from './pool-options.ts';
 import { ReplayLog } from './pool-replay.ts';
 import { SparePolicy } from './pool-spares.ts';
@@ -67,7 +66,7 @@ export class Scheduler {
   readonly #cpus = availableCpus();
   /** Oldest first, until they exit. */
   #threads: readonly PoolThread[] = [];
-  /** How many of them are replaced. */
+  /** How many of them have given up their place, because they are replaced or ending. */
   #replacedCount = 0;
   readonly #pending = new Set<Job | Broadcast>();
   /** What no thread has yet. Maps take turns, one chunk each; tasks that were withdrawn from a thread go first. */
@@ -92,8 +91,6 @@ export class Scheduler {
   /** Set while the end of the program would report `#loss`, because no `close` was pending. */
   #forgetLoss: (() => void) | undefined;
   #closeTimer: NodeJS.Timeout | undefined;
-  /** The kinds of resources that a warning has named. Each is named once, however many threads it keeps alive. */
-  #warnedKinds = 0;
   #isUpdating = false;
   /**
    * The work whose `call` or `run` is on the stack. It has several entries if a getter of an argument calls the pool.
@@ -292,7 +289,7 @@ export class Scheduler {
       for (const thread of this.#threads) {
         if (thread.pinned.length > 0) thread.sendPinned();
         if (thread.isIdle) {
-          if (this.#isSpent(thread)) thread.end(RETIRED);
+          if (this.#isSpent(thread)) this.#retire(thread);
           else if (thread.hasRoom) idle ??= thread; // the oldest, so that the others can time out
         } else if (thread.hasRoom) {
           if (!thread.isAbandoned && !(busy && busy.load <= thread.load)) busy = thread;
@@ -320,7 +317,18 @@ export class Scheduler {
 
   /** Whether an idle thread should end. */
   #isSpent(thread: PoolThread): boolean {
-    return (thread.isRetired || thread.idleTimer.hasExpired) && !thread.isOnlyStreaming;
+    return (thread.isRetired || thread.idleTimer.hasExpired) && !thread.isOnlyStreaming && !thread.isEnding;
+  }
+
+  #retire(thread: PoolThread): void {
+    this.#vacate(thread);
+    thread.end('retire');
+  }
+
+  /** Lets a new thread take its place. */
+  #vacate(thread: PoolThread): void {
+    if (!thread.isReplaced) this.#replacedCount++;
+    thread.isRetired = thread.isReplaced = true;
   }
 
   get #canGrow(): boolean {
@@ -371,7 +379,7 @@ export class Scheduler {
     for (const thread of this.#threads) this.#requeue(thread.reclaim());
   }
 
-  /** Pins a call to each thread, and starts the missing ones. One that is ending hands its call on when it exits. */
+  /** Pins a call to each thread, and starts the missing ones. One that is terminated hands its call on when it exits. */
   #spread(broadcast: Broadcast): void {
     for (const thread of this.#threads) if (!thread.isReplaced) thread.pinned.push(broadcast.createPart());
     while (this.#canGrow && !broadcast.isOver) this.#start([broadcast.createPart()]);
@@ -384,10 +392,9 @@ export class Scheduler {
     const stuck = this.#threads.filter((thread) => thread.isStuck);
     const { threads, replaceWhen } = this.#settings;
     const isDue = replaceWhen === 'any' ? this.#hasPendingWork : stuck.length >= threads && this.#first !== undefined;
-    const replaced = stuck.filter((thread) => isDue || thread.isEnding || thread.pinned.some((call) => !call.isOver));
+    const replaced = stuck.filter((thread) => isDue || thread.pinned.some((call) => !call.isOver));
     for (const thread of replaced) {
-      thread.isRetired = thread.isReplaced = true;
-      this.#replacedCount++;
+      this.#vacate(thread);
       this.#handOnParts(thread);
     }
     return replaced.length > 0;
@@ -434,10 +441,8 @@ export class Scheduler {
       this.#loss ??= error;
       if (!this.#settleClosed) this.#forgetLoss ??= failAtProgramEnd(error);
     },
-    onKeptAlive: (kinds) => {
-      if (kinds & ~this.#warnedKinds) warnKeptAlive('pool', this.#settings.closeTimeoutMs, kinds);
-      this.#warnedKinds |= kinds;
-    },
+    warnings: new EndWarnings('pool'),
+    onEnding: (thread) => this.#vacate(thread),
     onExit: (thread, unstarted) => {
       this.#threads = this.#threads.filter((other) => other !== thread);
       if (thread.isReplaced) this.#replacedCount--;
@@ -449,30 +454,34 @@ export class Scheduler {
   };
 
   #setTimers(): void {
-    const { threads, idleTimeoutMs, replaceAfterMs, closeTimeoutMs } = this.#settings;
+    const { threads, idleTimeoutMs, replaceAfterMs, abandonedTimeoutMs } = this.#settings;
     for (const thread of this.#threads) {
       const { isAbandoned } = thread;
-      if (isAbandoned) thread.graceTimer.start(closeTimeoutMs);
+      if (isAbandoned) thread.graceTimer.start(abandonedTimeoutMs);
       else thread.graceTimer.reset();
       if (thread.isIdle && !thread.isOnlyStreaming) thread.idleTimer.start(idleTimeoutMs);
       else thread.idleTimer.reset();
       // Exponential backoff: if tasks never end, the number of threads grows only with the logarithm of the time.
-      if (isAbandoned || (thread.isEnding && !this.#isDraining))
-        thread.abandonedTimer.start(replaceAfterMs * 2 ** Math.floor(this.#replacedCount / threads));
+      if (isAbandoned) thread.abandonedTimer.start(replaceAfterMs * 2 ** Math.floor(this.#stuckCount / threads));
       else thread.abandonedTimer.reset();
     }
+  }
+
+  /** The number of replaced threads that still run their task. */
+  get #stuckCount(): number {
+    return this.#threads.filter((thread) => thread.isReplaced && !thread.isEnding).length;
   }
 
   #endThreads(): void {
     // `close` cannot wait for a stream, because its caller may begin to read only afterwards.
     const awaited = this.#threads.filter((thread) => !thread.isOnlyStreaming);
-    for (const thread of awaited) if (thread.isIdle) thread.end(this.isClosed ? CLOSED : COLLECTED);
+    for (const thread of awaited) if (thread.isIdle) thread.end(this.isClosed ? 'close' : undefined);
     if (awaited.length === 0) {
       clearTimeout(this.#closeTimer);
       this.#settleClosed?.();
       this.#settleClosed = undefined;
-    } else if (this.isClosed && this.#settings.closeTimeoutMs !== Number.POSITIVE_INFINITY) {
-      this.#closeTimer ??= setTimeout(() => this.#closeTimedOut(), this.#settings.closeTimeoutMs);
+    } else if (this.isClosed && this.#settings.abandonedTimeoutMs !== Number.POSITIVE_INFINITY) {
+      this.#closeTimer ??= setTimeout(() => this.#closeTimedOut(), this.#settings.abandonedTimeoutMs);
     }
   }
 
@@ -481,7 +490,7 @@ export class Scheduler {
     const interrupted = overdue.map((thread) => thread.terminate());
     if (interrupted.includes(true))
       process.emitWarning(
-        `close() has terminated abandoned items or calls that were still running after ${this.#settings.closeTimeoutMs} ms: raise closeTimeoutMs to let them finish, or call close({ force: true }) to skip the wait.`,
+        `close() has terminated abandoned items or calls that were still running after ${this.#settings.abandonedTimeoutMs} ms: raise closeTimeoutMs to let them finish, or call close({ force: true }) to skip the wait.`,
       );
   }
 }

@@ -13,21 +13,6 @@ function endsOf(stream: Transferable): End[] {
   return 'readable' in stream ? [stream.readable as End, stream.writable as End] : [stream as End];
 }
 
-/** The writable streams that a thread's tasks have returned. Each is locked until it has written its last chunk. */
-export class ReturnedSinks {
-  #sinks: End[] = [];
-
-  readonly isWriting = (): boolean => this.#sinks.some(({ locked }) => locked);
-
-  add(transferred: readonly Transferable[]): void {
-    const added = transferred
-      .filter(isStream)
-      .flatMap(endsOf)
-      .filter((end) => 'abort' in end);
-    if (added.length > 0) this.#sinks = [...this.#sinks.filter(({ locked }) => locked), ...added];
-  }
-}
-
 /** Tells the other thread that nobody will use the stream. */
 export function discard(stream: Transferable): void {
   for (const end of endsOf(stream)) ('cancel' in end ? end.cancel() : end.abort()).catch(() => {});

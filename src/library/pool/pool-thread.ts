@@ -5,25 +5,21 @@ import type { i32, Words } from '../../contract.ts';
 import { allocateWords } from '../memory/blocks.ts';
 import { codedError } from '../memory/errors.ts';
 import { POOL_WORKER } from '../threads/embedded-workers.ts';
-import { EXIT_GRACE_MS, kindsIn, PENDING_IO, unfinishedIo } from '../threads/end-deadline.ts';
+import type { EndWarnings, Occasion } from '../threads/end-warnings.ts';
 import { nowMs } from '../threads/host.ts';
 import { atProgramEnd, warnAtOnce } from '../threads/program-end.ts';
+import { crashedAfterWork, ThreadEnd } from '../threads/thread-end.ts';
 import { entryPoint, startWorker } from '../threads/worker-entry.ts';
 import { type PinnedCall, Replay } from './pool-broadcast.ts';
 import { describe } from './pool-errors.ts';
 import { createLink, Link, MAX_UNANSWERED, MAX_UNANSWERED_BYTES, VOID } from './pool-link.ts';
 import {
   CHUNK,
-  CLOSED,
   DEFINE,
-  EXIT,
   FAILED,
-  HAS_CRASHED,
-  HAS_ENDED,
   IS_WRITING,
   ITEM,
   KIND_BITS,
-  PROGRAM_ENDED,
   type Seat,
   STATUS_WORDS,
   type Task,
@@ -52,10 +48,11 @@ export interface ThreadListener {
   readonly onArrival: () => void;
   /** One of its timers has expired, or one of its streams has finished. */
   readonly onChange: () => void;
-  /** It has crashed outside a task, or was terminated with pending I/O, so no call reports the error. */
+  /** It has crashed outside a task, or was terminated after `closeTimeoutMs`, so no call reports the error. */
   readonly onLoss: (error: Error) => void;
-  /** It was terminated because resources of these kinds, and no pending I/O, kept it alive. */
-  readonly onKeptAlive: (kinds: i32) => void;
+  readonly warnings: EndWarnings;
+  /** It is about to be ended with the program. */
+  readonly onEnding: (thread: PoolThread) => void;
   /** `unstarted`: the tasks that other threads can run. */
   readonly onExit: (thread: PoolThread, unstarted: Task[]) => void;
 }
@@ -69,19 +66,18 @@ export class PoolThread {
   load = 0;
   /** Whether it takes no more tasks, and is to end once it is idle. */
   isRetired = false;
-  /** Whether another thread may take its place. It is retired as well. */
+  /** Whether another thread may take its place, because it is stuck or ending. It is retired as well. */
   isReplaced = false;
-  /** For `idleTimeoutMs`, `replaceAfterMs` and `closeTimeoutMs`. The scheduler starts and resets them. */
+  /** For `idleTimeoutMs`, `replaceAfterMs` and the limit of an abandoned task. The scheduler starts and resets them. */
   readonly idleTimer: StateTimer;
   readonly abandonedTimer: StateTimer;
   readonly graceTimer: StateTimer;
   readonly #streams: OpenStreams;
   readonly #listener: ThreadListener;
-  readonly #closeTimeoutMs: number;
+  readonly #end: ThreadEnd;
   readonly #worker: Worker;
   readonly #link: Link;
   readonly #status = allocateWords(STATUS_WORDS);
-  readonly #keptAliveBy = allocateWords(1);
   /** By the id of a target. */
   readonly #isDefined: boolean[] = [];
   /** The tasks by ticket, from `#oldest` up to `#next`. Other messages and withdrawn tasks leave a gap. */
@@ -99,8 +95,7 @@ export class PoolThread {
   #series: number | undefined;
   #hasReplied = false;
   #isEnding = false;
-  /** Whether it is terminated, or will be if it takes too long to end. */
-  #hasDeadline = false;
+  /** Whether the pool has terminated it for a reason that it reports itself. */
   #isTerminated = false;
   #keepsAlive = true;
   /** The task that is being sent. It stays set if a `vm` timeout or Ctrl-C interrupts that. */
@@ -113,32 +108,41 @@ export class PoolThread {
     const { port1, port2 } = new MessageChannel();
     const [mine, link] = createLink(event);
     const { value, notes } = settings.workerData;
+    this.#end = new ThreadEnd(listener.warnings, settings.closeTimeoutMs, () => this.#stop());
     const seat: Seat = {
       workerData: value,
       notes,
       link,
       port: port2,
       status: this.#status,
-      closeTimeoutMs: settings.closeTimeoutMs,
-      keptAliveBy: this.#keptAliveBy,
+      end: this.#end.link,
       pin: settings.pin,
       index,
     };
     const entry = entryPoint('pool/pool-worker', POOL_WORKER);
-    this.#worker = startWorker(entry, { ...settings.workerOptions(), workerData: seat, transferList: [port2] });
+    const transferList = [port2, seat.end.port];
+    this.#worker = startWorker(entry, { ...settings.workerOptions(), workerData: seat, transferList });
     this.idleTimer = new StateTimer(listener.onChange);
     this.abandonedTimer = new StateTimer(listener.onChange);
     this.graceTimer = new StateTimer(listener.onChange);
     this.#streams = new OpenStreams(listener.onChange);
     this.#listener = listener;
-    this.#closeTimeoutMs = settings.closeTimeoutMs;
     this.#link = new Link(mine, port1, listener.onArrival);
     port1.unref(); // after the listeners, which ref it
     let error: unknown;
     this.#worker.on('error', (cause) => {
       error = cause;
     });
-    const forget = atProgramEnd(() => this.#endWithProgram());
+    const forget = atProgramEnd({
+      settle: () => (this.#runsAbandonedTask || this.#servesStream ? undefined : this.#end.settle()),
+      needsLoop: () => this.#end.needsLoop || (this.#servesStream && !this.#runsAbandonedTask),
+      end: () => {
+        listener.onEnding(this);
+        this.end('close');
+        return this.#end.whenEnded();
+      },
+      finish: () => this.#finishWithProgram(),
+    });
     this.#worker.on('exit', (code) => {
       forget();
       listener.onExit(this, this.#exited(code, error));
@@ -169,10 +173,18 @@ export class PoolThread {
     return this.#newest?.isOver === true;
   }
 
-  /** Whether it has been abandoned or ending for too long. A reply that the pool was too busy to read disproves that. */
+  /** Whether it has been abandoned for too long. A reply that the pool was too busy to read disproves that. */
   get isStuck(): boolean {
-    if (!this.abandonedTimer.hasExpired || this.isReplaced) return false;
-    return this.#isEnding || (!this.isRetired && this.isAbandoned && !this.hasReply);
+    return this.abandonedTimer.hasExpired && !this.isRetired && this.#runsAbandonedTask;
+  }
+
+  get #runsAbandonedTask(): boolean {
+    return this.isAbandoned && !this.hasReply;
+  }
+
+  /** Such a thread must not park, because the program may still begin to read. */
+  get #servesStream(): boolean {
+    return !this.#streams.isEmpty && !this.#isEnding;
   }
 
   /** Whether it is new, and will take a task once it has repeated the pool's broadcasts. */
@@ -216,6 +228,7 @@ export class PoolThread {
   send(task: Task): void {
     const { kind, target } = task;
     this.#sending = task;
+    this.#end.resume();
     if (!this.#isDefined[target.id]) {
       this.#isDefined[target.id] = true;
       this.#post(DEFINE, new Posted(target), undefined);
@@ -306,23 +319,10 @@ export class PoolThread {
     else this.#worker.unref();
   }
 
-  /** Asks an idle thread to exit once its event loop is empty. Of repeated calls, only the first with CLOSED has an effect. */
-  end(ending: i32): void {
-    this.isRetired = true;
-    if (this.#hasDeadline || (this.#isEnding && ending !== CLOSED)) return;
-    this.#isEnding = true;
-    this.#link.send(EXIT, ending); // gets no reply; the ring has room for it, as it is small
-    if (ending === CLOSED) void this.#limitEnd();
-  }
-
-  /** Terminates an ending thread that misses its own deadline. Fake timers would cut its writes short, so it uses none. */
-  async #limitEnd(): Promise<void> {
-    this.#hasDeadline = true;
-    // pairs with the notifies in pool-worker.ts and #exited
-    const outcome = await Atomics.waitAsync(this.#status, HAS_ENDED, 0, this.#closeTimeoutMs + EXIT_GRACE_MS).value;
-    if (outcome !== 'timed-out' || this.#isTerminated) return;
-    if (this.#hasReplied) this.#listener.onLoss(unfinishedIo('pool', this.#closeTimeoutMs));
-    this.terminate();
+  /** Asks an idle thread to exit once its event loop is empty. */
+  end(occasion: Occasion | undefined): void {
+    this.isRetired = this.#isEnding = true;
+    this.#end.end(occasion);
   }
 
   /** Rejects its tasks, which are over unless `reason` is given. Returns whether this call interrupts one. */
@@ -332,39 +332,31 @@ export class PoolThread {
     this.#streams.fail(
       reason ?? codedError('ERR_CROSSCORE_CLOSED', 'The pool has terminated the thread of this stream.'),
     );
-    this.isRetired = this.#isEnding = this.#hasDeadline = this.#isTerminated = true;
-    void this.#worker.terminate();
+    this.#isTerminated = true;
+    this.#stop();
     return interrupts;
   }
 
-  /** See program-end.ts. A task that still runs has had its `closeTimeoutMs`. */
-  #endWithProgram(): () => void {
-    if (this.isAbandoned && !this.hasReply && !this.#isTerminated) {
+  #stop(): void {
+    this.isRetired = this.#isEnding = true;
+    void this.#worker.terminate();
+    this.#end.markTerminated();
+  }
+
+  /** A task that still runs has had its time. Otherwise only `process.exit()` or a crash leaves a thread that is not parked. */
+  #finishWithProgram(): () => void {
+    if (this.#runsAbandonedTask && !this.#isTerminated)
       warnAtOnce(
         'ERR_CROSSCORE_TIMEOUT',
         'The program has ended while an abandoned item or call of a pool was still running: raise closeTimeoutMs to let it finish.',
       );
-    } else if (!this.#isTerminated && !this.#sending && (this.#hasReplied || this.hasReply)) {
-      this.#link.send(EXIT, PROGRAM_ENDED);
-      const deadlineMs = nowMs() + this.#closeTimeoutMs + EXIT_GRACE_MS;
-      return () => {
-        // pairs with the notify in pool-worker.ts
-        if (Atomics.wait(this.#status, HAS_ENDED, 0, deadlineMs - nowMs()) === 'timed-out')
-          throw unfinishedIo('pool', this.#closeTimeoutMs);
-        // plain: the thread has ended
-        const loss = this.#status[HAS_CRASHED] ? crashedAfterWork() : this.#checkLateEnd();
-        if (loss) throw loss;
-      };
-    }
-    return () => {};
-  }
-
-  /** For a thread that has ended. Returns an error if its deadline has cut I/O short, and reports what else it had open. */
-  #checkLateEnd(): Error | undefined {
-    const kinds = kindsIn(this.#keptAliveBy);
-    if (kinds & PENDING_IO) return unfinishedIo('pool', this.#closeTimeoutMs);
-    if (kinds !== 0) this.#listener.onKeptAlive(kinds);
-    return undefined;
+    if (!this.#end.isParked) return () => {};
+    const wait = this.#end.endBlocking();
+    return () => {
+      wait();
+      const { loss } = this.#end;
+      if (loss) throw loss;
+    };
   }
 
   #taskOf(ticket: i32): Task | undefined {
@@ -437,7 +429,6 @@ export class PoolThread {
   #exited(code: number, error: unknown): Task[] {
     const cause = error ?? codedError('ERR_CROSSCORE_THREAD_ENDED', `its thread ended with exit code ${code}`);
     this.isRetired = true;
-    const wasAsked = this.#isEnding;
     this.#isEnding = true;
     while (this.hasReply) this.receive(); // the `exit` event may arrive before the thread's last replies
     this.idleTimer.reset();
@@ -445,8 +436,7 @@ export class PoolThread {
     this.graceTimer.reset();
     this.#streams.fail(cause);
     Atomics.store(this.#status, IS_WRITING, 0); // [relaxed] the thread has ended; pairs with the load in isWriting
-    Atomics.store(this.#status, HAS_ENDED, 1); // [relaxed] pairs with the wait in #limitEnd
-    Atomics.notify(this.#status, HAS_ENDED);
+    this.#end.markEnded();
     const unstarted = this.#withdrawWaiting(0);
     // At most one task is left, as the thread replies before it claims the next.
     // A thread that could not start fails its first task, or the pool would start new threads forever.
@@ -455,16 +445,11 @@ export class PoolThread {
     const failed = this.#sent.find((task) => task) ?? (losesFirst ? unstarted.shift() : undefined);
     const item = this.#status[ITEM]; // plain: the thread has ended
     if (failed) failed.fail('ERR_CROSSCORE_THREAD_ENDED', cause, item === 0 ? undefined : `item ${item - 1}`);
-    else if (!wasAsked || error !== undefined)
+    else if (!this.#end.wasAsked || error !== undefined)
       process.emitWarning(`A thread of the pool has ended after its work: ${describe(cause)}`);
     if (failed || !this.#hasReplied || this.#isTerminated) return unstarted;
-    const loss = error === undefined ? this.#checkLateEnd() : crashedAfterWork({ cause });
+    const loss = error === undefined ? this.#end.loss : crashedAfterWork('pool', { cause });
     if (loss) this.#listener.onLoss(loss);
     return unstarted;
   }
-}
-
-function crashedAfterWork(options?: ErrorOptions): Error {
-  const message = 'A thread of the pool has crashed outside a task, so its writes may be lost.';
-  return codedError('ERR_CROSSCORE_THREAD_ENDED', message, options);
 }

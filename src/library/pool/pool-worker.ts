@@ -5,9 +5,8 @@ import workerThreads from 'node:worker_threads';
 import type { i32 } from '../../contract.ts';
 import { typeError } from '../memory/errors.ts';
 import { isThenable } from '../thenable.ts';
-import { exitAfter } from '../threads/end-deadline.ts';
+import { CRASHED, changeState, ENDED, followOwner, LAST_TURN, recordFault } from '../threads/end-link.ts';
 import { afterExitListeners } from '../threads/exit.ts';
-import { watchForwardedOutput } from '../threads/output.ts';
 import { pinAs } from '../threads/pinning.ts';
 import { markCommunicating } from '../threads/threads.ts';
 import { unpack } from '../values/notes.ts';
@@ -18,25 +17,18 @@ import { Link, VOID } from './pool-link.ts';
 import {
   CHUNK,
   type Chunk,
-  COLLECTED,
   DEFINE,
-  EXIT,
   FAILED,
   type Failure,
-  HAS_CRASHED,
-  HAS_ENDED,
   ITEM,
   KIND_BITS,
   PASSED,
-  PROGRAM_ENDED,
-  RETIRED,
   RETURNED,
   type Seat,
   type Target,
   taskModules,
   unreadable,
 } from './pool-messages.ts';
-import { ReturnedSinks } from './pool-streams.ts';
 import { type Parcel, Posted, parcelOf } from './pool-values.ts';
 import { Waiter } from './pool-waiter.ts';
 
@@ -45,7 +37,6 @@ type Exported = (argument: unknown, index?: number) => unknown;
 type Replying = Promise<void> | undefined;
 
 const { stdout, stderr } = process;
-const stopForwardingOutput = watchForwardedOutput();
 const seat = workerThreads.workerData as Seat;
 unpack({ value: seat.workerData, notes: seat.notes });
 // The seat cannot come as a first message instead: a preloaded module that listens to `parentPort` would take it.
@@ -61,18 +52,17 @@ process.on('uncaughtExceptionMonitor', () => {
 });
 afterExitListeners((code) => {
   link.port.handBack();
-  seat.status[HAS_CRASHED] = Number(hasUncaughtError && code !== 0); // plain: published by the store below
-  Atomics.store(seat.status, HAS_ENDED, 1); // [release] pairs with the waits in PoolThread
-  Atomics.notify(seat.status, HAS_ENDED);
+  if (hasUncaughtError && code !== 0) recordFault(seat.end.words, CRASHED);
+  changeState(seat.end.words, LAST_TURN, ENDED); // A blocked pool gets no `exit` event.
 });
-
-const sinks = new ReturnedSinks();
 
 /** Both by the id of the target. Even the second `import()` of a module takes 20 µs. */
 const targets = new Map<i32, Target>();
 const functions = new Map<i32, Exported>();
 
-void serve(); // the link's port keeps the thread alive
+seat.port.unref();
+followOwner(seat.end);
+void serve();
 
 async function serve(): Promise<never> {
   if (seat.pin) await pinAs(seat.pin, seat.index, 'pool');
@@ -102,7 +92,6 @@ function handle(ticket: i32): Replying {
   }
   const kind = link.header & ((1 << KIND_BITS) - 1);
   const id = link.header >> KIND_BITS;
-  if (kind === EXIT) return exit(value as i32);
   if (kind === DEFINE) targets.set((value as Target).id, value as Target);
   if (!link.claim(ticket) || kind === DEFINE) return reply(PASSED, 0);
   const target = targets.get(id)!;
@@ -111,16 +100,6 @@ function handle(ticket: i32): Replying {
   return exported
     ? call(target, exported, value)
     : load(target).then((loaded) => call(target, loaded, value), replyThrown);
-}
-
-function exit(ending: i32): undefined {
-  seat.port.unref();
-  if (ending === PROGRAM_ENDED) {
-    stopForwardingOutput();
-    process.on('uncaughtExceptionMonitor', (error) => console.error(error));
-  }
-  if (ending !== COLLECTED)
-    exitAfter(seat.closeTimeoutMs, seat.keptAliveBy, { waitsForIo: ending === RETIRED, isWriting: sinks.isWriting });
 }
 
 function call(target: Target, exported: Exported, argument: unknown): Replying {
@@ -167,7 +146,6 @@ function reply(header: i32, parcel: Parcel, failureOf?: (error: unknown) => Fail
 function send(header: i32, parcel: Parcel, failureOf?: (error: unknown) => Failure): void {
   try {
     link.send(header, parcel);
-    if (parcel instanceof Posted) sinks.add(parcel.transfer);
   } catch (error) {
     link.send(FAILED, new Posted(failureOf?.(error) ?? { what: undefined, cause: pack(error) }));
   }

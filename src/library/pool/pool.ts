@@ -185,10 +185,9 @@ export class Pool implements AsyncDisposable {
 
   /**
    * Accept no more work, and let the pending calls and maps finish. Each thread then ends when it has nothing left to do, as
-   * a `Worker` does, or is terminated after `closeTimeoutMs`. Resolves when all threads have exited, except those that serve a
-   * returned stream, which exit after it.
+   * a `Worker` does. Resolves when all threads have exited, except those that serve a returned stream, which exit after it.
    *
-   * `close({ force: true })` waits for nothing, and also cuts an earlier `close()` short.
+   * `close({ force: true })` terminates the threads, and also cuts an earlier `close()` short.
    */
   async close(options: CloseOptions = {}): Promise<void> {
     if (isForced(options))

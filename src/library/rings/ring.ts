@@ -131,7 +131,8 @@ export class Ring extends RingBase<number, Words> {
   }
 
   /**
-   * Append an item without waiting. Returns false if the ring is full.
+   * Append an item without waiting. Returns false if the ring is full. With several producers or consumers, it can also
+   * fail while another thread is in the middle of its call.
    *
    * @throws Closed if the ring is closed.
    */
@@ -143,7 +144,10 @@ export class Ring extends RingBase<number, Words> {
     return false;
   }
 
-  /** Remove the oldest item without waiting. Returns undefined if the ring is empty. */
+  /**
+   * Remove the oldest item without waiting. Returns undefined if the ring is empty. With several producers or consumers, it
+   * can also fail while another thread is in the middle of its call.
+   */
   tryPop(): number | undefined {
     return this.#consumer.pop();
   }

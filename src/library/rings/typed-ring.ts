@@ -114,7 +114,8 @@ export class TypedRing<Item, Batch = BatchOf<Item>> extends RingBase<Item, Batch
   }
 
   /**
-   * Append a copy of an item without waiting for room. Returns false if the ring is full.
+   * Append a copy of an item without waiting for room. Returns false if the ring is full, or if another thread has been in
+   * the middle of its call for 100 ms.
    *
    * @throws TypeError or RangeError if the item does not fit the type, Closed if the ring is closed.
    */
@@ -122,7 +123,10 @@ export class TypedRing<Item, Batch = BatchOf<Item>> extends RingBase<Item, Batch
     return this.pushOne(item, true);
   }
 
-  /** Remove the oldest item without waiting for one, and return a copy. Returns undefined if the ring is empty. */
+  /**
+   * Remove the oldest item without waiting for one, and return a copy. Returns undefined if the ring is empty, or if another
+   * thread has been in the middle of its call for 100 ms.
+   */
   tryPop(): Item | undefined {
     return this.popOne(true);
   }

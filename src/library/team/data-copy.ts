@@ -1,6 +1,6 @@
 /**
  * One thread's copy of a team's data. Writes to it would be lost, so they are errors: the methods that change a Map or a Set
- * throw, and its objects and arrays are compared with snapshots (check-schedule.ts says when).
+ * throw, and its objects and arrays are compared with snapshots after each loop. What the user has frozen stays frozen instead.
  */
 import { types } from 'node:util';
 import { typeError } from '../memory/errors.ts';
@@ -21,8 +21,6 @@ import { takeObjectSnapshots } from './object-snapshot.ts';
 
 /** An array with more holes than this for each element is compared by its keys, not index by index. */
 const MAX_HOLES_PER_ELEMENT = 1024;
-/** One object with no more fields is checked faster than a loop is timed. */
-const MAX_TINY_FIELDS = 16;
 /** Much of a shorter array is spare capacity, which a copy drops. */
 const MAX_TRIMMED_LENGTH = 64;
 /** Older versions of Node.js lack the last two. */
@@ -30,6 +28,8 @@ const WRITING_METHODS = ['set', 'add', 'delete', 'clear', 'getOrInsert', 'getOrI
 
 /** What a member gets. */
 export interface PostedData extends Packed {
+  /** The parts of the value that are to be frozen, which cloning forgets. */
+  readonly frozen: readonly object[];
   /** The shared memory that earlier data did not have. */
   readonly newBytes: number;
 }
@@ -51,19 +51,23 @@ export function copyOf(data: unknown): DataCopy {
     if (!counted.has(buffer)) newBytes += buffer.byteLength;
     counted.add(buffer);
   }
-  return new DataCopy({ ...requireCloneable(() => cloneValue(copy.packed)), newBytes });
+  return new DataCopy(requireCloneable(() => cloneValue(postedFrom(copy, newBytes))));
+}
+
+function postedFrom(copy: Copy, newBytes: number): PostedData {
+  const frozen = copy.objects.originals().filter(Object.isFrozen);
+  return { ...copy.packed, frozen: frozen.map((part) => copy.objects.find(part)!), newBytes };
 }
 
 export class DataCopy {
   readonly value: unknown;
   readonly newBytes: number;
-  /** Whether it is checked after every loop. */
-  readonly isTiny: boolean;
   /** Whether this thread has run a loop on it since the last check. */
   isUnchecked = false;
   readonly #needsNotes: boolean;
   /** Its objects and arrays. Each comes after one that refers to it. */
   readonly #parts: readonly object[];
+  readonly #frozen: readonly object[];
   readonly #snapshots: readonly Snapshot[];
 
   constructor(clone: PostedData) {
@@ -74,11 +78,9 @@ export class DataCopy {
     this.#parts = copy.objects.copies();
     const objects = this.#parts.filter((part) => !Array.isArray(part));
     for (const object of objects) if (isCollection(object)) this.#forbidWrites(object);
-    this.#snapshots = [
-      ...takeArraySnapshots(this.#parts.filter(Array.isArray), kinds),
-      ...takeObjectSnapshots(objects),
-    ];
-    this.isTiny = this.#parts.length <= 1 && copy.size <= MAX_TINY_FIELDS;
+    this.#frozen = clone.frozen.map((part) => Object.freeze(copy.objects.find(part)!));
+    const arrays = this.#parts.filter((part): part is unknown[] => Array.isArray(part) && Object.isExtensible(part));
+    this.#snapshots = [...takeArraySnapshots(arrays, kinds), ...takeObjectSnapshots(objects)];
     this.newBytes = clone.newBytes;
     // A team's threads allocate little, and would keep the arrays of replaced data for long.
     countSharedMemory(this, this.newBytes);
@@ -86,8 +88,8 @@ export class DataCopy {
 
   /** Call it before the first loop, which may write to the value. */
   toPosted(): PostedData {
-    const { value, notes } = this.#needsNotes ? Copy.of(this.value, {}) : { value: this.value, notes: undefined };
-    return { value, notes, newBytes: this.newBytes };
+    if (this.#needsNotes) return postedFrom(Copy.of(this.value, {}), this.newBytes);
+    return { value: this.value, notes: undefined, frozen: this.#frozen, newBytes: this.newBytes };
   }
 
   /** Undoes all writes. Returns the first part that had changed. */
@@ -116,15 +118,10 @@ export class DataCopy {
   }
 
   #lostWrite(part: object): Error {
-    const dataPath = findPath(part, this.#parts);
-    const message = `A loop has written to ${dataPath}, of which each thread has its own copy. Use a typed array on a SharedArrayBuffer, or return results with collect().`;
-    return Object.assign(typeError(message), { dataPath });
+    return typeError(
+      `A loop has written to ${findPath(part, this.#parts)}, of which each thread has its own copy. Use a typed array on a SharedArrayBuffer, or return results with collect().`,
+    );
   }
-}
-
-/** Whether it is the error of a write to the data, in this thread or another. */
-export function isLostWrite(error: unknown): boolean {
-  return error instanceof TypeError && 'dataPath' in error;
 }
 
 function requireCloneable<T>(clone: () => T): T {

@@ -72,6 +72,13 @@ export function markEnded(words: Words, member: i32): void {
   wakeAll(words, JOINED + SHARED); // not `signal`: the member may have died in the middle of one
 }
 
+/** Between two rounds, after data was posted or the members were asked to end. It wakes them, so that messages do not pile up. */
+export function announce(words: Words): void {
+  Atomics.add(words, DATA_VERSION, 1); // [seq-cst] after the messages; pairs with the members' loads
+  signal(words, FORKED_ASYNC);
+  signal(words, FORKED);
+}
+
 export class Caller {
   readonly #words: Words;
   readonly #threads: i32;
@@ -112,13 +119,6 @@ export class Caller {
   /** Between two rounds. Read the errors afterwards, as the supervisor may stop the team at any time. */
   resume(): void {
     Atomics.store(this.#words, STOP, 0); // [seq-cst] before the ports are read; pairs with stop's store
-  }
-
-  /** Between two rounds, after the data was posted. It wakes the members, so that messages do not pile up. */
-  announceData(): void {
-    Atomics.add(this.#words, DATA_VERSION, 1); // [seq-cst] after the messages; pairs with the members' loads
-    signal(this.#words, FORKED_ASYNC);
-    signal(this.#words, FORKED);
   }
 
   #tryJoin(): boolean {
@@ -189,7 +189,7 @@ export class Member {
   }
 
   #latestData(): i32 {
-    return Atomics.load(this.#words, DATA_VERSION); // [seq-cst] the condition of its event; pairs with announceData's add
+    return Atomics.load(this.#words, DATA_VERSION); // [seq-cst] the condition of its event; pairs with announce's add
   }
 
   #updateData(): void {

@@ -14,7 +14,6 @@ import { typeError } from '../memory/errors.ts';
 import { typeName } from '../memory/quoted.ts';
 import { describe } from '../pool/pool-errors.ts';
 import { isThenable } from '../thenable.ts';
-import { nowMs } from '../threads/host.ts';
 import type { Body, BoundBodies } from './bound-bodies.ts';
 import { forkJoinWords, isStopped, seemsStopped } from './fork-join.ts';
 import { stallWords } from './stalls.ts';
@@ -42,7 +41,7 @@ export interface Loop {
 export const MAX_ARGS = 16;
 export const MAX_PARTIALS = 4096;
 
-const [BODY, FROM, TO, GRAIN, UNITS, IS_STATIC, KEEPS, ARG_COUNT, IS_CHECKED, FIELDS] = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
+const [BODY, FROM, TO, GRAIN, UNITS, IS_STATIC, KEEPS, ARG_COUNT, FIELDS] = [0, 1, 2, 3, 4, 5, 6, 7, 8];
 
 export interface TeamMemory {
   /** Of fork-join.ts. */
@@ -54,10 +53,6 @@ export interface TeamMemory {
   readonly fields: Float64Array;
   readonly args: Float64Array;
   readonly partials: Float64Array;
-  /** How long each thread has checked its copy of the data in this loop, if that is timed. */
-  readonly checkMs: Float64Array;
-  /** One word: 1 once all members have exited. */
-  readonly hasEnded: Words;
 }
 
 export function createTeamMemory(threads: i32): TeamMemory {
@@ -69,8 +64,6 @@ export function createTeamMemory(threads: i32): TeamMemory {
     fields: allocateFloats(FIELDS),
     args: allocateFloats(MAX_ARGS),
     partials: allocateFloats(MAX_PARTIALS),
-    checkMs: allocateFloats(threads),
-    hasEnded: allocateWords(1),
   };
   stealing.init(memory.stealing, threads);
   shares.init(memory.shares, threads);
@@ -86,8 +79,8 @@ export function blocksOf({ from, to, grain }: Loop): number {
   return Math.ceil((to - from) / grain);
 }
 
-/** Between two rounds. @param isChecked - whether each thread then checks its copy of the data for writes. */
-export function writeLoop(memory: TeamMemory, loop: Loop, maxUnits: i32, isChecked: boolean): void {
+/** Between two rounds. */
+export function writeLoop(memory: TeamMemory, loop: Loop, maxUnits: i32): void {
   const { fields } = memory;
   const { args } = loop;
   const units = Math.min(maxUnits, blocksOf(loop));
@@ -99,7 +92,6 @@ export function writeLoop(memory: TeamMemory, loop: Loop, maxUnits: i32, isCheck
   update(fields, IS_STATIC, loop.isStatic ? 1 : 0);
   update(fields, KEEPS, loop.keeps);
   update(fields, ARG_COUNT, args.length);
-  update(fields, IS_CHECKED, isChecked ? 1 : 0);
   for (let i = 0; i < args.length; i++) update(memory.args, i, args[i]);
   if (loop.isStatic) shares.start(memory.shares, units);
   else stealing.start(memory.stealing, units);
@@ -112,27 +104,19 @@ function update(fields: Float64Array, at: i32, value: number): void {
 
 const taken = /* @__PURE__ */ new Int32Array(1);
 
-/** Takes units and runs them, until none is left or the loop is stopped. Throws what the body throws. */
+/**
+ * Takes units and runs them, until none is left or the loop is stopped, and then checks this thread's copy of the data. Throws
+ * what the body throws.
+ */
 export function runLoop(memory: TeamMemory, self: i32, bound: BoundBodies, deliver: Deliver): void {
   const { data } = bound;
-  const isChecked = memory.fields[IS_CHECKED] !== 0; // plain: see above
-  const wasUnchecked = data.isUnchecked;
   try {
     runUnits(memory, self, bound, deliver);
   } catch (error) {
-    // The loop fails anyway, so its writes need no error of their own. Those of earlier loops do.
-    if (isChecked && !wasUnchecked) timeCheck(memory, self, () => data.restore());
+    data.restore(); // The loop fails anyway, so its writes need no error of their own.
     throw error;
   }
-  if (!isChecked || !data.isUnchecked) return;
-  if (data.isTiny) data.requireUnchanged();
-  else timeCheck(memory, self, () => data.requireUnchanged());
-}
-
-function timeCheck(memory: TeamMemory, self: i32, check: () => unknown): void {
-  const startMs = nowMs();
-  check();
-  memory.checkMs[self] = nowMs() - startMs; // plain: as a partial result
+  if (data.isUnchecked) data.requireUnchanged();
 }
 
 function runUnits(memory: TeamMemory, self: i32, bound: BoundBodies, deliver: Deliver): void {

@@ -11,7 +11,8 @@ export function takeObjectSnapshots(objects: readonly object[]): Snapshot[] {
   const dates = objects.filter(types.isDate);
   const errors = objects.filter((object) => object instanceof Error);
   const snapshots: Snapshot[] = errors.map((error) => new MessageSnapshot(error));
-  if (objects.length > 0) snapshots.push(new FieldSnapshot(objects));
+  const unfrozen = objects.filter(Object.isExtensible);
+  if (unfrozen.length > 0) snapshots.push(new FieldSnapshot(unfrozen));
   if (dates.length > 0) snapshots.push(new TimeSnapshot(dates));
   return snapshots;
 }

@@ -3,24 +3,21 @@
 import { types } from 'node:util';
 import { codedError, typeError } from '../memory/errors.ts';
 import { quoted } from '../memory/quoted.ts';
-import { amongExitListeners } from '../threads/exit.ts';
 import { nowMs, perThread } from '../threads/host.ts';
-import { atProgramEnd } from '../threads/program-end.ts';
+import { atProgramEnd, failAtProgramEnd } from '../threads/program-end.ts';
 import { cloneValue } from '../values/clone.ts';
 import { Copy } from '../values/copy.ts';
 import { unpack } from '../values/notes.ts';
 import { onAbort } from '../waiting/on-abort.ts';
 import { waitWatcher } from '../waiting/wait-watcher.ts';
 import type { Body } from './bound-bodies.ts';
-import { CheckSchedule } from './check-schedule.ts';
-import { copyOf, type DataCopy, isLostWrite } from './data-copy.ts';
+import { copyOf, type DataCopy } from './data-copy.ts';
 import { ASYNC, Caller, isStopped, STATIC, stop } from './fork-join.ts';
 import {
   blocksOf,
   type Deliver,
   type Loop,
   MAX_PARTIALS,
-  NOTHING,
   notSynchronous,
   runLoop,
   type TeamMemory,
@@ -64,8 +61,6 @@ const UNIT_COST_MS = 1e-4;
 /** Reading the clock twice would cost a short loop several percent. */
 const TIMED_EVERY = 16;
 
-const EMPTY_LOOP: Loop = { body: 0, from: 0, to: 0, grain: 1, isStatic: true, keeps: NOTHING, args: [] };
-
 /** Of all teams of this thread. */
 export const nesting = /* @__PURE__ */ perThread('loops', () => ({ isInLoop: false }));
 
@@ -79,19 +74,6 @@ export function nestedLoop(): Error {
 
 function ignore(): void {}
 
-/** The teams of this thread whose threads have not been asked to end. */
-const openTeams = new Set<TeamLoops>();
-
-/** `process.exit()` waits for no thread, but a write must still fail the program. */
-function reportLastWrites(): void {
-  for (const loops of openTeams) {
-    const found = loops.findLastWrite();
-    if (!found) continue;
-    console.error(found);
-    process.exitCode ||= 1;
-  }
-}
-
 export class TeamLoops {
   readonly #size: number;
   readonly #threads: TeamThreads;
@@ -104,8 +86,6 @@ export class TeamLoops {
   readonly #loopCounts: Uint32Array;
   readonly #data: ThreadData;
   readonly #stalls: StallWatcher;
-  /** That of the installed data. A loop with its own data is always checked. */
-  #checks: CheckSchedule | undefined;
   /** The team's data for new calls. */
   #latestData: DataCopy;
   /** The team's data that all threads have. It is undefined if a `vm` timeout or Ctrl-C has interrupted an update. */
@@ -140,14 +120,15 @@ export class TeamLoops {
       if (!types.isAsyncFunction(body) && !types.isGeneratorFunction(body)) this.#indices.set(this.#names[at], at);
     this.#latestData = data;
     this.#useTeamData(data);
-    openTeams.add(this);
-    amongExitListeners(reportLastWrites);
-    this.#forgetProgramEnd = atProgramEnd(() => {
-      const found = this.#announceEnd();
-      return () => {
-        threads.waitForEnd();
-        if (found) throw found;
-      };
+    this.#forgetProgramEnd = atProgramEnd({
+      settle: () => threads.settle(),
+      needsLoop: () => threads.needsLoop,
+      end: () => this.close(false).catch(failAtProgramEnd),
+      finish: () => {
+        if (this.#pending > 0 || nesting.isInLoop) return ignore; // The program has called process.exit(), or has crashed.
+        this.#closing ??= Promise.resolve();
+        return threads.endBlocking();
+      },
     });
   }
 
@@ -169,11 +150,11 @@ export class TeamLoops {
     this.#requireIdle();
     if (call.data === undefined) {
       this.#useTeamData(this.#latestData);
-      return this.#run(call, this.#checks);
+      return this.#run(call);
     }
     this.#install('loop', copyOf(call.data));
     try {
-      return this.#run(call, undefined);
+      return this.#run(call);
     } finally {
       this.#install('loop', undefined);
     }
@@ -214,10 +195,8 @@ export class TeamLoops {
       signal?.throwIfAborted();
       if (loopData) this.#install('loop', loopData);
       else this.#useTeamData(teamData);
-      const checks = loopData ? undefined : this.#checks;
-      this.#fork(loop, ASYNC, checks);
+      this.#fork(loop, ASYNC);
       await this.#caller.joinAsync();
-      checks?.afterLoop();
       if (isStopped(this.#memory.control)) this.#fail(signal?.aborted ? [signal.reason] : []);
     } finally {
       unsubscribe();
@@ -228,43 +207,19 @@ export class TeamLoops {
   }
 
   async close(isForced: boolean): Promise<void> {
-    const foundEarly = isForced && this.findLastWrite();
     if (isForced) {
       this.#ending = codedError(
         'ERR_CROSSCORE_CLOSED',
         'The team was closed with force before this loop had finished.',
       );
       // It is deferred, because a blocking loop whose function has called `close` would wait forever for dead threads.
-      void Promise.resolve().then(() => this.#threads.terminate());
+      void Promise.resolve().then(() => this.#threads.force());
     }
-    this.#closing ??= this.#queue.then(async () => {
+    this.#closing ??= this.#queue.then(() => {
       this.#forgetProgramEnd();
-      const found = this.#announceEnd();
-      await this.#threads.waitForEndAsync();
-      if (found) throw found;
+      return this.#threads.end();
     });
     await this.#closing;
-    if (foundEarly) throw foundEarly;
-  }
-
-  /** Returns the error of the last check, which must not keep the threads from ending. A running loop rules the check out. */
-  findLastWrite(): unknown {
-    try {
-      if (this.#pending === 0 && !nesting.isInLoop) this.#checkAll();
-      return undefined;
-    } catch (error) {
-      return error;
-    }
-  }
-
-  /** Returns what `findLastWrite` finds. */
-  #announceEnd(): unknown {
-    this.#closing ??= Promise.resolve();
-    openTeams.delete(this);
-    const found = this.findLastWrite();
-    this.#threads.postEnd();
-    this.#caller.announceData();
-    return found;
   }
 
   #requireOpen(): void {
@@ -284,41 +239,21 @@ export class TeamLoops {
     this.#installedData = undefined;
     this.#data.update(scope, copy);
     this.#threads.postData({ scope, copy: copy?.toPosted() });
-    this.#caller.announceData();
     this.#installedData = teamData;
   }
 
   #useTeamData(copy: DataCopy): void {
-    if (copy === this.#installedData) return;
-    this.#checkAll();
-    this.#checks = new CheckSchedule(copy, this.#memory.checkMs);
-    this.#install('team', copy);
-  }
-
-  /** Finds the writes that no check has seen yet, before the data is dropped. Every member takes part in this kind of round. */
-  #checkAll(): void {
-    if (!this.#checks?.hasUncheckedLoops || this.#ending) return;
-    this.#checks.hasUncheckedLoops = false;
-    this.#fork(EMPTY_LOOP, ASYNC, undefined);
-    const thrown: unknown[] = [];
-    try {
-      if (this.#data.bound.data.isUnchecked) this.#data.bound.data.requireUnchanged();
-    } catch (error) {
-      thrown.push(error);
-    }
-    this.#caller.join();
-    if (thrown.length > 0 || isStopped(this.#memory.control)) this.#fail(thrown);
+    if (copy !== this.#installedData) this.#install('team', copy);
   }
 
   #endPending(): void {
     if (--this.#pending > 0) return;
     this.#threads.supervisor.unref();
-    // Otherwise the next call replaces the data, as it can throw what the last check finds.
-    if (!this.#checks?.hasUncheckedLoops) this.#useTeamData(this.#latestData);
+    this.#useTeamData(this.#latestData);
   }
 
-  #run({ loop, reduction }: LoopCall, checks: CheckSchedule | undefined): LoopResult {
-    this.#fork(loop, 0, checks);
+  #run({ loop, reduction }: LoopCall): LoopResult {
+    this.#fork(loop, 0);
     const isTimed = this.#loopCounts[loop.body]++ % TIMED_EVERY === 0;
     const startMs = isTimed ? nowMs() : 0;
     let thrown: unknown[] | undefined;
@@ -335,7 +270,6 @@ export class TeamLoops {
     if (isTimed) this.#msPerIndex[loop.body] = (nowMs() - startMs) / (loop.to - loop.from || 1);
     this.#stalls.setState(BLOCKED);
     this.#caller.join();
-    checks?.afterLoop();
     if (isStopped(this.#memory.control)) this.#fail(thrown);
     return this.#resultOf(loop, reduction);
   }
@@ -345,12 +279,12 @@ export class TeamLoops {
     this.#values[block] = unpack(cloneValue(Copy.of(value, {}).packed));
   };
 
-  /** Without `checks`, the loop is checked. */
-  #fork(loop: Loop, kind: number, checks: CheckSchedule | undefined): void {
+  #fork(loop: Loop, kind: number): void {
     if (this.#ending) throw this.#ending;
+    this.#threads.resume();
     if (loop.keeps === VALUES) this.#values = Array.from({ length: blocksOf(loop) });
     this.#stalls.setState(kind === ASYNC ? FREE : WORKING);
-    writeLoop(this.#memory, loop, this.#maxUnits(loop), checks?.beforeLoop(loop.body) ?? true);
+    writeLoop(this.#memory, loop, this.#maxUnits(loop));
     this.#caller.fork(loop.isStatic ? kind | STATIC : kind);
   }
 
@@ -370,8 +304,8 @@ export class TeamLoops {
   #fail(own: readonly unknown[] = []): never {
     this.#caller.resume();
     const errors = [...own, ...this.#threads.takeReports(this.#takeValues())];
-    // Threads time out because they wait for one that has failed, so its error goes first. A write may be older still.
-    const [first] = [...errors.filter(isLostWrite), ...errors.filter((error) => !isTimeout(error)), ...errors];
+    // Threads time out because they wait for one that has failed, so its error goes first.
+    const [first] = [...errors.filter((error) => !isTimeout(error)), ...errors];
     this.#ending ??= this.#threads.takeEnding();
     throw this.#ending ?? first;
   }

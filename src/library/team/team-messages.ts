@@ -1,6 +1,6 @@
 /** What a team's caller and its threads send each other. */
 import type { MessagePort, ResourceLimits } from 'node:worker_threads';
-import type { Words } from '../../contract.ts';
+import type { EndLink } from '../threads/end-link.ts';
 import type { Pinning } from '../threads/pinning.ts';
 import type { Packed } from '../values/notes.ts';
 import type { PostedData } from './data-copy.ts';
@@ -14,9 +14,6 @@ export interface Start {
   readonly module: string;
   readonly memory: TeamMemory;
   readonly pin: Pinning | undefined;
-  /** For `exitAfter`. All members share the word. */
-  readonly closeTimeoutMs: number;
-  readonly keptAliveBy: Words;
   /** To the caller. It carries `DataUpdate`s to a member, its `Report`s back, and a supervisor's `Ending`s. */
   readonly port: MessagePort;
 }
@@ -26,10 +23,12 @@ export interface SupervisorStart extends Start {
   readonly entry: string;
   readonly resourceLimits: ResourceLimits | undefined;
   readonly memberPorts: readonly MessagePort[];
+  readonly ends: readonly EndLink[];
 }
 
 export interface MemberStart extends Start {
   readonly self: number;
+  readonly end: EndLink;
 }
 
 /** Without `copy`: the loop has ended, and the team's data applies again. */
@@ -37,9 +36,6 @@ export interface DataUpdate {
   readonly scope: Scope;
   readonly copy: PostedData | undefined;
 }
-
-/** It takes the place of an update: the member is to exit once its event loop is empty. */
-export const END = 'end';
 
 /** What a function has returned for a block of `collect`, or has thrown. */
 export type Report = { readonly block: number; readonly result: Packed } | { readonly error: Packed };

@@ -1,36 +1,38 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, type Worker } from 'node:worker_threads';
-import { allocateWords } from '../memory/blocks.ts';
 import type { ErrorCode } from '../memory/errors.ts';
 import { failure, pack } from '../pool/pool-errors.ts';
 import { TEAM_WORKER } from '../threads/embedded-workers.ts';
-import { EXIT_GRACE_MS, kindsIn, PENDING_IO, unfinishedIo, warnKeptAlive } from '../threads/end-deadline.ts';
+import { EndWarnings } from '../threads/end-warnings.ts';
+import { ThreadEnd } from '../threads/thread-end.ts';
 import { entryPoint, startWorker } from '../threads/worker-entry.ts';
 import { unpack } from '../values/notes.ts';
-import { markEnded } from './fork-join.ts';
+import { announce, markEnded } from './fork-join.ts';
 import type { TeamMemory } from './loop.ts';
-import { type DataUpdate, END, type Ending, type Report, type Started, type SupervisorStart } from './team-messages.ts';
+import type { DataUpdate, Ending, Report, Started, SupervisorStart } from './team-messages.ts';
 
-type Settings = Pick<SupervisorStart, 'module' | 'memory' | 'pin' | 'resourceLimits' | 'closeTimeoutMs'>;
+type Settings = Pick<SupervisorStart, 'module' | 'memory' | 'pin' | 'resourceLimits'>;
 
 export class TeamThreads {
   readonly supervisor: Worker;
   readonly #endings: MessagePort;
   readonly #memory: TeamMemory;
   readonly #members: readonly MessagePort[];
-  readonly #closeTimeoutMs: number;
-  readonly #keptAliveBy = allocateWords(1);
-  #isTerminated = false;
+  readonly #ends: readonly ThreadEnd[];
+  #isSettling = false;
+  #isForced = false;
 
-  constructor(threads: number, start: Settings) {
+  constructor(threads: number, start: Settings, closeTimeoutMs: number) {
     const entry = entryPoint('team/team-worker', TEAM_WORKER);
     const { port1, port2: port } = new MessageChannel();
     const channels = Array.from({ length: threads }, () => new MessageChannel());
     const memberPorts = channels.map(({ port2 }) => port2);
-    const keptAliveBy = this.#keptAliveBy;
-    const workerData: SupervisorStart = { ...start, keptAliveBy, entry: entry.href, port, memberPorts };
-    this.supervisor = startWorker(entry, { workerData, transferList: [port, ...memberPorts] });
+    const warnings = new EndWarnings('team');
+    this.#ends = channels.map(() => new ThreadEnd(warnings, closeTimeoutMs, () => void this.#terminate()));
+    const ends = this.#ends.map(({ link }) => link);
+    const workerData: SupervisorStart = { ...start, entry: entry.href, port, memberPorts, ends };
+    const transferList = [port, ...memberPorts, ...ends.map((end) => end.port)];
+    this.supervisor = startWorker(entry, { workerData, transferList });
     this.#memory = start.memory;
-    this.#closeTimeoutMs = start.closeTimeoutMs;
     this.#endings = port1;
     this.#members = channels.map(({ port1 }) => port1);
   }
@@ -52,37 +54,66 @@ export class TeamThreads {
 
   postData(update: DataUpdate): void {
     for (const port of this.#members) port.postMessage(update);
+    announce(this.#memory.control);
   }
 
-  postEnd(): void {
-    for (const port of this.#members) port.postMessage(END);
+  /** Whether a member must end while this thread's event loop runs. */
+  get needsLoop(): boolean {
+    return this.#ends.some((end) => end.needsLoop);
   }
 
-  /** After `postEnd`, it blocks until the members have exited. It throws if one of them has not finished its writes. */
-  waitForEnd(): void {
-    // pairs with the supervisor's notify
-    this.#requireCleanEnd(Atomics.wait(this.#memory.hasEnded, 0, 0, this.#closeTimeoutMs + EXIT_GRACE_MS));
+  /** Call it before each loop. */
+  resume(): void {
+    if (!this.#isSettling) return;
+    this.#isSettling = false;
+    for (const end of this.#ends) end.resume();
   }
 
-  /** As `waitForEnd`, and then ends the supervisor. */
-  async waitForEndAsync(): Promise<void> {
-    this.supervisor.ref(); // a waitAsync keeps no process alive
+  /** For the program's end. Returns undefined once all members have parked or ended. */
+  settle(): Promise<unknown> | undefined {
+    this.#isSettling = true;
+    const waits = this.#ends.flatMap((end) => end.settle() ?? []);
+    announce(this.#memory.control);
+    return waits.length > 0 ? Promise.all(waits) : undefined;
+  }
+
+  /** Returns a function that blocks until the members have exited. It throws if one of them has not finished its writes. */
+  endBlocking(): () => void {
+    const waits = this.#ends.map((end) => end.endBlocking());
+    announce(this.#memory.control);
+    return () => {
+      for (const wait of waits) wait();
+      this.#requireCleanEnd();
+    };
+  }
+
+  /** Waits until the members have exited, and then ends the supervisor. */
+  async end(): Promise<void> {
+    for (const end of this.#ends) end.end('close');
+    announce(this.#memory.control);
+    this.supervisor.ref();
     try {
-      // pairs with the notifies of the supervisor and of `terminate`
-      const end = Atomics.waitAsync(this.#memory.hasEnded, 0, 0, this.#closeTimeoutMs + EXIT_GRACE_MS);
-      this.#requireCleanEnd(await end.value);
+      await Promise.all(this.#ends.map((end) => end.whenEnded()));
+      this.#requireCleanEnd();
     } finally {
       await this.supervisor.terminate();
     }
   }
 
+  force(): Promise<void> {
+    this.#isForced = true;
+    return this.#terminate();
+  }
+
   /** Ends all threads now, and then announces their end in the supervisor's place. */
-  async terminate(): Promise<void> {
-    this.#isTerminated = true;
-    await this.supervisor.terminate(); // Node.js terminates its workers first.
-    for (const member of this.#members.keys()) markEnded(this.#memory.control, member);
-    Atomics.store(this.#memory.hasEnded, 0, 1); // [relaxed] pairs with the wait in waitForEndAsync
-    Atomics.notify(this.#memory.hasEnded, 0);
+  async #terminate(): Promise<void> {
+    const terminated = this.supervisor.terminate(); // Node.js terminates its workers first.
+    for (const end of this.#ends) end.markTerminated();
+    await terminated;
+    for (const [member, end] of this.#ends.entries()) {
+      markEnded(this.#memory.control, member);
+      end.markEnded();
+    }
   }
 
   /** Takes what the members have reported in the last loop: stores their results in `values`, and returns their errors. */
@@ -102,13 +133,11 @@ export class TeamThreads {
     return received && errorOf('ERR_CROSSCORE_THREAD_ENDED', 'a thread of the team', received.message);
   }
 
-  #requireCleanEnd(outcome: string): void {
-    if (this.#isTerminated) return;
-    const kinds = outcome === 'timed-out' ? PENDING_IO : kindsIn(this.#keptAliveBy);
-    if (kinds & PENDING_IO) throw unfinishedIo('team', this.#closeTimeoutMs);
-    if (kinds !== 0) warnKeptAlive('team', this.#closeTimeoutMs, kinds);
+  #requireCleanEnd(): void {
+    if (this.#isForced) return;
     for (let received = receiveMessageOnPort(this.#endings); received; received = receiveMessageOnPort(this.#endings))
       if (received.message.cause) throw errorOf('ERR_CROSSCORE_THREAD_ENDED', 'a thread of the team', received.message);
+    for (const { loss } of this.#ends) if (loss) throw loss;
   }
 }
 

@@ -5,7 +5,7 @@
 
 import { parentPort, receiveMessageOnPort, setEnvironmentData, workerData } from 'node:worker_threads';
 import { pack } from '../pool/pool-errors.ts';
-import { exitAfter } from '../threads/end-deadline.ts';
+import { ENDED, followOwner, setState, stateIn, WORKING } from '../threads/end-link.ts';
 import { STDOUT, writeOutputDirectly } from '../threads/output.ts';
 import { pinAs } from '../threads/pinning.ts';
 import { markCommunicating } from '../threads/threads.ts';
@@ -21,7 +21,6 @@ import { StallWatcher } from './stalls.ts';
 import { importBodies, ThreadData } from './team-data.ts';
 import {
   type DataUpdate,
-  END,
   type Ending,
   IN_TEAM,
   type MemberStart,
@@ -31,7 +30,6 @@ import {
 } from './team-messages.ts';
 
 const start: SupervisorStart | MemberStart = workerData;
-let exitedMembers = 0;
 if ('self' in start)
   load(start).catch((error: unknown) => {
     // Uncaught, whatever --unhandled-rejections says.
@@ -48,10 +46,10 @@ async function supervise(start: SupervisorStart): Promise<void> {
 }
 
 function startMember(start: SupervisorStart, self: number): Promise<Started> {
-  const { module, memory, pin, closeTimeoutMs, keptAliveBy, entry, resourceLimits } = start;
-  const port = start.memberPorts[self];
-  const workerData: MemberStart = { module, memory, pin, closeTimeoutMs, keptAliveBy, port, self };
-  const worker = startWorker(new URL(entry), { workerData, transferList: [port], resourceLimits });
+  const { module, memory, pin, entry, resourceLimits } = start;
+  const [port, end] = [start.memberPorts[self], start.ends[self]];
+  const workerData: MemberStart = { module, memory, pin, port, end, self };
+  const worker = startWorker(new URL(entry), { workerData, transferList: [port, end.port], resourceLimits });
   let cause: Packed | undefined;
   return new Promise((resolve) => {
     worker.on('message', (message) => {
@@ -64,15 +62,13 @@ function startMember(start: SupervisorStart, self: number): Promise<Started> {
       const ending: Ending = { exitCode, cause };
       start.port.postMessage(ending);
       markEnded(memory.control, self);
+      setState(end.words, ENDED); // after the ending was posted
       resolve(ending);
-      if (++exitedMembers < start.memberPorts.length) return;
-      Atomics.store(memory.hasEnded, 0, 1); // [release] after the endings were posted; pairs with the waits in TeamThreads
-      Atomics.notify(memory.hasEnded, 0);
     });
   });
 }
 
-async function load({ module, memory, pin, closeTimeoutMs, keptAliveBy, port, self }: MemberStart): Promise<void> {
+async function load({ module, memory, pin, port, end, self }: MemberStart): Promise<void> {
   writeOutputDirectly(STDOUT);
   markCommunicating(); // through the team's data
   if (pin) await pinAs(pin, self, 'team');
@@ -81,14 +77,12 @@ async function load({ module, memory, pin, closeTimeoutMs, keptAliveBy, port, se
   const deliver: Deliver = (block, value) =>
     port.postMessage({ block, result: Copy.of(value, {}).packed } satisfies Report);
   const stalls = new StallWatcher(memory, self);
-  let isEnding = false;
   const member = new Member(memory.control, self, {
     receiveData() {
       // A caller that was interrupted may have posted an update without announcing it, so the port is emptied.
       for (let received = receiveMessageOnPort(port); received; received = receiveMessageOnPort(port)) {
         const { scope, copy }: DataUpdate = received.message;
-        if (received.message === END) isEnding = true;
-        else data.update(scope, copy && new DataCopy(copy));
+        data.update(scope, copy && new DataCopy(copy));
       }
     },
     work() {
@@ -101,12 +95,15 @@ async function load({ module, memory, pin, closeTimeoutMs, keptAliveBy, port, se
       publish(); // what the body has pushed to a ring, since this event loop turns only at the end
     },
   });
+  function serve(): void {
+    waitWatcher.current = stalls;
+    while (stateIn(end.words) === WORKING) member.serve();
+    waitWatcher.current = undefined;
+  }
   // In a later turn, so that warnings are printed first.
   setImmediate(() => {
     parentPort!.postMessage({ [IN_TEAM]: [...named.keys()] });
-    waitWatcher.current = stalls;
-    while (!isEnding) member.serve();
-    waitWatcher.current = undefined;
-    exitAfter(closeTimeoutMs, keptAliveBy);
+    followOwner(end, serve);
+    serve();
   });
 }

@@ -8,6 +8,7 @@ import { MAX_TIMEOUT_MS } from '../pool/pool-timer.ts';
 import { type CloseOptions, isForced } from '../threads/close-options.ts';
 import { requireModuleUrl } from '../threads/module-url.ts';
 import { availableCpus, type Pinning, pinAs, pinningOf } from '../threads/pinning.ts';
+import { failAtProgramEnd } from '../threads/program-end.ts';
 import { signalOf } from '../waiting/limits.ts';
 import { copyOf } from './data-copy.ts';
 import { createTeamMemory, type Keeps, NOTHING, NUMBERS, VALUES } from './loop.ts';
@@ -22,7 +23,7 @@ export interface TeamOptions<Data = unknown> {
    * The third argument of each function. Every thread gets a read-only copy, as by `structuredClone`, so its typed arrays
    * must be on a `SharedArrayBuffer`.
    *
-   * A write to the copy is an error, which a later loop, `setData` or `close` may be the one to throw.
+   * A loop that writes to the copy fails.
    */
   readonly data?: Data;
   /** How many threads work on a loop, the caller included. Default: one for each CPU of `pin`, or else `os.availableParallelism()`. */
@@ -36,7 +37,7 @@ export interface TeamOptions<Data = unknown> {
   readonly resourceLimits?: ResourceLimits | undefined;
   /**
    * How long `close()` and the end of the program wait for a thread's timers, connections and writes, before they terminate
-   * the thread. It is longer than a pool's, because a thread's asynchronous writes begin only then. Default: 30,000.
+   * the thread and fail. Default: `Infinity`.
    */
   readonly closeTimeoutMs?: number | undefined;
 }
@@ -95,14 +96,18 @@ export async function team<M = AnyLoops>(module: URL | string, options: TeamOpti
       'A thread of a team cannot start a team. Put the functions in a module of their own.',
     );
   const pin = pinningOf(options.pin);
-  const { threads: size = pin?.cpus.length ?? availableCpus(), resourceLimits, closeTimeoutMs = 30_000 } = options;
+  const {
+    threads: size = pin?.cpus.length ?? availableCpus(),
+    resourceLimits,
+    closeTimeoutMs = Number.POSITIVE_INFINITY,
+  } = options;
   requireWhole('threads', size, 1, 1024);
   requireLimit('closeTimeoutMs', closeTimeoutMs, 0, MAX_TIMEOUT_MS);
   if (resourceLimits !== undefined) requireResourceLimits(resourceLimits);
   const data = copyOf(options.data);
 
   const memory = createTeamMemory(size);
-  const threads = new TeamThreads(size, { module: url, memory, pin, resourceLimits, closeTimeoutMs });
+  const threads = new TeamThreads(size, { module: url, memory, pin, resourceLimits }, closeTimeoutMs);
   try {
     const names = await threads.started();
     threads.supervisor.unref();
@@ -124,7 +129,7 @@ async function closeTeam(loops: TeamLoops, unpin: (() => void) | undefined, opti
 }
 
 const dropped = /* @__PURE__ */ new FinalizationRegistry<() => Promise<void>>((close) =>
-  close().catch((error) => process.emitWarning(error)),
+  close().catch(failAtProgramEnd),
 );
 
 export class Team<M = AnyLoops> implements AsyncDisposable {
@@ -240,8 +245,8 @@ export class Team<M = AnyLoops> implements AsyncDisposable {
   }
 
   /**
-   * Let the pending async loops finish. Each thread then ends when it has nothing left to do, as a `Worker` does, or is
-   * terminated after `closeTimeoutMs`. Garbage collection closes a team too. The options are those of a pool's `close`.
+   * Let the pending async loops finish. Each thread then ends when it has nothing left to do, as a `Worker` does.
+   * Garbage collection closes a team too. The options are those of a pool's `close`.
    */
   close(options?: CloseOptions): Promise<void> {
     dropped.unregister(this); // Its error would otherwise be reported again.

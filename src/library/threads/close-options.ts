@@ -4,7 +4,10 @@ import { quoted } from '../memory/quoted.ts';
 import { isPlain, requireOptions } from '../options.ts';
 
 export interface CloseOptions {
-  /** Reject the pending work and terminate all threads now. Their `finally` blocks do not run, so locks stay held. */
+  /**
+   * Reject the pending work and terminate all threads now. Their `finally` blocks do not run, so locks stay held. `close` still
+   * waits for a thread in a synchronous native call, such as `execSync`, which Node.js cannot interrupt.
+   */
   readonly force?: boolean | undefined;
 }
 

@@ -1,12 +1,11 @@
 import { writeSync } from 'node:fs';
-import type { Writable } from 'node:stream';
-import { setImmediate } from 'node:timers';
-import { MessagePort } from 'node:worker_threads';
+import type { WriteStream } from 'node:tty';
 
 export const STDOUT = 1;
 export const STDERR = 2;
 
-type Write = Parameters<NonNullable<Writable['_writev']>>;
+/** By file descriptor. Undefined: the file is no console. */
+const consoles = new Map<number, WriteStream | undefined>();
 
 /**
  * Makes a worker's stdout and stderr synchronous. Node.js would hold them back until the event loops of the worker and of
@@ -23,42 +22,25 @@ export function writeOutputDirectly(stdout: number): void {
     };
 }
 
-/**
- * Returns a function to call once this worker's parent has stopped its event loop. That function makes the output
- * synchronous, and repeats the writes that the parent has missed.
- */
-export function watchForwardedOutput(): () => void {
-  const unconfirmed = new Map<Writable, Write>();
-  for (const stream of [process.stdout, process.stderr]) {
-    const forward = stream._writev!.bind(stream);
-    stream._writev = (chunks, done) => {
-      unconfirmed.set(stream, [chunks, done]);
-      forward(chunks, (error) => unconfirmed.delete(stream) && done(error));
-    };
-  }
-  function repeatUnconfirmed(): void {
-    for (const [stream, write] of unconfirmed) {
-      unconfirmed.delete(stream);
-      stream._writev!(...write);
-      // Node.js keeps the thread alive through the stream's port until the parent confirms the write.
-      for (const key of Object.getOwnPropertySymbols(stream)) {
-        const member: unknown = Reflect.get(stream, key);
-        if (member instanceof MessagePort) member.unref();
-      }
-    }
-  }
-  return () => {
-    writeOutputDirectly(STDOUT);
-    // The parent's last confirmations are already in the port, and arrive within one whole turn of the event loop.
-    if (unconfirmed.size > 0) setImmediate(() => setImmediate(repeatUnconfirmed));
-  };
-}
-
 export function writeAll(file: number, bytes: Buffer): void {
+  const windowsConsole = process.platform === 'win32' && consoleAt(file);
+  if (windowsConsole) {
+    windowsConsole.write(bytes);
+    return;
+  }
   for (let written = 0; written < bytes.length; )
     try {
       written += writeSync(file, bytes, written);
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') return; // nowhere to report it
     }
+}
+
+/** A Windows console reads the bytes of `writeSync` in its code page. A terminal's stream converts UTF-8, and blocks too. */
+function consoleAt(file: number): WriteStream | undefined {
+  if (!consoles.has(file)) {
+    const tty = process.getBuiltinModule('node:tty'); // A static import would slow down the start of every thread.
+    consoles.set(file, tty.isatty(file) ? new tty.WriteStream(file).unref().on('error', () => {}) : undefined);
+  }
+  return consoles.get(file);
 }

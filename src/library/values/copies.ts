@@ -57,6 +57,11 @@ export class Copies {
     return [...(this.#maps ?? []).flatMap((map) => [...map.values()]), ...this.#recentCopies];
   }
 
+  /** The objects that the walk has met. */
+  originals(): object[] {
+    return [...(this.#maps ?? []).flatMap((map) => [...map.keys()]), ...this.#recent];
+  }
+
   #lookUp(object: object): object | undefined {
     const at = this.#recent.indexOf(object);
     if (at >= 0) return this.#recentCopies[at];

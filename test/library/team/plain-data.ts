@@ -21,7 +21,3 @@ export function append(_: number, __: number, { rows }: Data): void {
 export function writeBefore(from: number, _: number, { rows }: Data, writer: number): void {
   if (from === writer) rows[1][-1] = 1;
 }
-
-export function throwAt(from: number, _: number, __: Data, thrower: number): void {
-  if (from === thrower) throw new Error('without a write');
-}

@@ -2,10 +2,8 @@
 import { execFile } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { gunzipSync } from 'node:zlib';
-import { expect, onTestFinished, test } from 'vitest';
-import { type PoolOptions, pool } from '../../src/library/index.ts';
+import { expect, test } from 'vitest';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 
@@ -30,42 +28,155 @@ async function run(tasks: string, main: string, ...args: string[]) {
 }
 
 const CLEAN = { code: 0, stderr: '' };
-const LINGERING = `if (!isMainThread) {
-  setInterval(() => {}, 1000);
-  process.getBuiltinModule('node:net').createServer().listen(0, '127.0.0.1');
-}`;
 /** Each write starts when the one before has finished. */
 const WRITING = `export default function write() {
   const log = fs.createWriteStream('out', { flags: 'a' });
   void (async () => { for (let line = 0; line < 300; line++) await new Promise((done) => log.write('x', done)); })();
 }`;
 const STARTS = {
-  pool: 'const threads = pool({ threads: 2, closeTimeoutMs: 3000 }); await threads.broadcast(0, url, { replay: false });',
-  team: "const threads = await team(url, { threads: 2, closeTimeoutMs: 3000 }); await threads.forAsync('default', { to: 2, schedule: 'static' });",
+  pool: 'const threads = pool({ threads: 2 }); await threads.broadcast(0, url, { replay: false });',
+  team: "const threads = await team(url, { threads: 2 }); await threads.forAsync('default', { to: 2, schedule: 'static' });",
 };
 
-test.for([
-  ['pool', 'await threads.close(); process.exit();', ''],
-  ['pool', 'await threads.close(); process.exit();', LINGERING],
-  ['pool', '', ''],
-  ['pool', '', LINGERING],
-  ['team', 'await threads.close(); process.exit();', LINGERING],
-  ['team', '', ''],
-  ['team', '', LINGERING],
-] as const)('%# a %s finishes its writes, and warns once of what stays open', async ([kind, end, lingering]) => {
-  const outcome = await run(WRITING + lingering, STARTS[kind] + end);
-  expect(outcome.code).toBe(0);
-  expect(outcome.stderr.match(/because .*? still/g)).toEqual(lingering ? ['because a timer and a server still'] : null);
+const KINDS = ['pool', 'team'] as const;
+const CALLS = {
+  pool: 'await threads.run(0, url)',
+  team: "threads.collect('default', { to: 2, schedule: 'static' })[1]",
+};
+const CLOSE = 'await threads.close();';
+const PROGRAMS = KINDS.flatMap((kind) => [STARTS[kind], STARTS[kind] + CLOSE]);
+
+test.for(PROGRAMS)('%# threads finish their writes', async (main) => {
+  const outcome = await run(WRITING, main);
+  expect(outcome).toMatchObject(CLEAN);
   expect(outcome.file).toHaveLength(600);
+});
+
+test('a thread that stays alive causes one warning, and still finishes its work', async () => {
+  // The threads flush only once the program has got the warning.
+  const tasks = `export default function () {
+    const server = process.getBuiltinModule('node:net').createServer().listen(0, '127.0.0.1');
+    const flush = setInterval(() => {
+      if (!fs.existsSync('warned')) return;
+      fs.appendFileSync('out', 'x');
+      clearInterval(flush);
+      server.close();
+    }, 100);
+  }`;
+  const listen = "process.on('warning', () => fs.writeFileSync('warned', ''));";
+  const idle =
+    'globalThis.kept = pool({ threads: 2, idleTimeoutMs: 0 }); await kept.broadcast(0, url, { replay: false });';
+  // An unreferenced timer that goes on using the pool must not put the warning off.
+  const calling = `${STARTS.pool} setInterval(() => threads.run(0, 'data:text/javascript,export default () => 0'), 200).unref();`;
+  const programs = [...PROGRAMS, idle, calling];
+  for (const outcome of await Promise.all(programs.map((main) => run(tasks, listen + main)))) {
+    expect([outcome.code, String(outcome.file)]).toEqual([0, 'xx']);
+    expect(outcome.stderr.match(/KEPT_ALIVE.*/g)).toEqual([
+      expect.stringMatching(/TCPServerWrap, Timeout\..*unref.*force/),
+    ]);
+  }
+});
+
+test('a forced close() says that it waits for a synchronous native call', async () => {
+  const waiting = "setInterval(() => fs.existsSync('warned') && process.exit(), 100); fs.appendFileSync('out', 'x')";
+  const tasks = `export default () => void process.getBuiltinModule('node:child_process')
+    .execFileSync(process.execPath, ['-e', ${JSON.stringify(waiting)}]);`;
+  const starts = [
+    'const threads = pool(); threads.run(0, url).catch(() => {});',
+    "const threads = await team(url, { threads: 1 }); threads.forAsync('default', 1).catch(() => {});",
+  ];
+  const end = `while (!fs.existsSync('out')) await sleep(5);
+    process.on('warning', () => fs.writeFileSync('warned', ''));
+    await threads.close({ force: true });`;
+  for (const outcome of await Promise.all(starts.map((start) => run(tasks, start + end))))
+    expect(outcome).toMatchObject({ code: 0, stderr: expect.stringContaining('synchronous native call') });
+});
+
+const SERVER = `const received = [];
+  const server = process.getBuiltinModule('node:net').createServer((socket) => socket.on('data', (data) => {
+    received.push(String(data));
+    socket.end();
+  }));
+  await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve).unref());
+  fs.writeFileSync('port', String(server.address().port));`;
+const CLIENT = `const send = (text) => new Promise((resolve) => {
+  const port = Number(fs.readFileSync('port', 'utf8'));
+  process.getBuiltinModule('node:net').connect(port, '127.0.0.1').on('close', resolve).resume().write(text);
+});`;
+
+test.for(KINDS)("a %s's threads reach a server in the main thread, before the program's beforeExit", async (kind) => {
+  const tasks = `${CLIENT} export default () => void sleep(20).then(() => send('a')).then(() => send('a'));`;
+  const main = `${SERVER} ${STARTS[kind]} process.on('beforeExit', () => console.log(received.join('')));`;
+  expect(await run(tasks, main)).toMatchObject({ ...CLEAN, stdout: 'aaaa\n' });
+});
+
+test.for(KINDS)("a %s's beforeExit listeners run as in a Worker, and reach that server too", async (kind) => {
+  const tasks = `${CLIENT} export default function () {
+    const batches = ['a', 'a'];
+    process.on('beforeExit', () => (batches.length > 0 ? send(batches.pop()) : fs.appendFileSync('out', 'x')));
+  }`;
+  const outcome = await run(
+    tasks,
+    `${SERVER} ${STARTS[kind]} process.on('exit', () => console.log(received.join('')));`,
+  );
+  expect({ ...outcome, file: String(outcome.file) }).toEqual({ ...CLEAN, stdout: 'aaaa\n', file: 'xx' });
+});
+
+test.for(KINDS)("a %s keeps its state for the program's beforeExit listeners, and flushes after them", async (kind) => {
+  const tasks = `let calls = 0;
+    if (!isMainThread) process.once('beforeExit', () => calls > 0 && fs.appendFileSync('out', calls + ' '));
+    export default () => ++calls;`;
+  const later = `async () => { await sleep(20); console.log(String(${CALLS[kind]})); }`;
+  const outcome = await run(tasks, `${STARTS[kind]} process.once('beforeExit', ${later});`);
+  expect(outcome).toMatchObject({ ...CLEAN, stdout: '2\n' });
+  expect(String(outcome.file).trim().split(' ').sort()).toEqual(['1', '2']);
+});
+
+test("a team finishes the writes of a loop in the program's last beforeExit listener", async () => {
+  const main = `const threads = await team(url, { threads: 2 });
+    process.on('beforeExit', () => threads.for('default', { from: 0, to: 2, schedule: 'static' }));`;
+  const outcome = await run("export default (from) => void (from && fs.promises.writeFile('out', 'x'));", main);
+  expect({ ...outcome, file: String(outcome.file) }).toMatchObject({ ...CLEAN, file: 'x' });
+});
+
+test.for(KINDS)('an unreferenced timer may use a %s while its threads finish', async (kind) => {
+  const tasks = `let calls = 0;
+    export default () => { if (++calls === 1 && !isMainThread) setTimeout(() => fs.appendFileSync('out', 'x'), 100); };`;
+  const outcome = await run(tasks, `${STARTS[kind]} setInterval(async () => ${CALLS[kind]}, 5).unref();`);
+  expect({ ...outcome, file: String(outcome.file) }).toMatchObject({ ...CLEAN, file: 'xx' });
+});
+
+test('the threads finish although a package has replaced process.emit', async () => {
+  const outcome = await run(WRITING, `const { emit } = process; ${STARTS.pool} process.emit = emit;`);
+  expect([outcome.code, outcome.file.length]).toEqual([0, 600]);
+});
+
+test('a program ends although a thread prints before its reply to a chunk that was taken from it', async () => {
+  // The first item lasts until the other thread has taken all others.
+  const tasks = `export default function (_, index) {
+    if (index > 0) return void fs.appendFileSync('out', 'x');
+    while (!fs.existsSync('out') || fs.statSync('out').size < 7);
+    for (const end = performance.now() + 5; performance.now() < end; );
+    setImmediate(() => { console.log('late'); console.log('later'); });
+  }`;
+  const outcome = await run(tasks, 'await pool({ threads: 2 }).map(Array(8).fill(0), url, { chunk: 1 });');
+  expect(outcome).toMatchObject({ ...CLEAN, stdout: 'late\nlater\n' });
+});
+
+test.for(PROGRAMS)('%# closeTimeoutMs fails the program only if it cuts something off', async (program) => {
+  const main = program.replace('threads: 2', 'threads: 2, closeTimeoutMs: 0');
+  expect(await run('export default () => {};', main)).toMatchObject(CLEAN);
+  const outcome = await run('export default () => void setInterval(() => {}, 1000);', main);
+  expect(outcome).toMatchObject({ code: 1, stderr: expect.stringContaining('ERR_CROSSCORE_TIMEOUT') });
 });
 
 test('an idle thread finishes its writes, however long they take', async () => {
   const main = `process.on('worker', (worker) => worker.on('exit', () => process.exit()));
     setInterval(() => {}, 1000);
-    globalThis.kept = pool({ threads: 1, idleTimeoutMs: 0, closeTimeoutMs: 1 }); // A collected pool has no time limit.
+    globalThis.kept = pool({ threads: 1, idleTimeoutMs: 0, closeTimeoutMs: 1 });
     await kept.run(0, url);`;
-  const outcome = await run(WRITING + LINGERING, main);
-  expect(outcome).toMatchObject({ code: 0, stderr: expect.stringContaining('CROSSCORE_THREAD_KEPT_ALIVE') });
+  const outcome = await run(WRITING, main);
+  expect(outcome).toMatchObject(CLEAN);
   expect(outcome.file).toHaveLength(300);
 });
 
@@ -79,13 +190,6 @@ test('a thread finishes a compressed file, and prints from its exit listener', a
   const outcome = await run(tasks, 'await pool({ threads: 1 }).run(0, url);');
   expect(outcome).toMatchObject({ ...CLEAN, stdout: 'ended\n' });
   expect(gunzipSync(outcome.file).length).toBe(2 ** 22);
-});
-
-test("a pool keeps its state for the program's beforeExit listener", async () => {
-  const main = `const threads = pool({ threads: 1 });
-    await threads.run(0, url);
-    process.once('beforeExit', async () => console.log(String(await sleep(20).then(() => threads.run(0, url)))));`;
-  expect(await run('let calls = 0; export default () => ++calls;', main)).toMatchObject({ ...CLEAN, stdout: '2\n' });
 });
 
 test.for([
@@ -109,11 +213,11 @@ test.for(['await threads.close();', ''])('%# a write that a nested pool loses fa
   expect(outcome).toMatchObject({ code: 1, stderr: expect.stringContaining('writes may be lost') });
 });
 
-test("a signal ends the wait at the program's end, although the program has a listener for it", async () => {
+test("the program's signal listeners run during the wait at its end", async ({ skip }) => {
+  skip(process.platform === 'win32', 'process.kill() delivers no signal there');
   const tasks = "export default () => void setInterval(() => process.kill(process.pid, 'SIGINT'), 100);";
-  const main = "process.on('SIGINT', () => {}); await pool({ closeTimeoutMs: 20_000 }).run(0, url);";
-  const { code, stderr } = await run(tasks, main);
-  expect([code === 0, stderr]).toEqual([false, '']);
+  const main = "process.on('SIGINT', () => process.exit(130)); await pool().run(0, url);";
+  expect(await run(tasks, main)).toMatchObject({ code: 130, stderr: '' });
 });
 
 test("a team's write that fails rejects close()", async () => {
@@ -168,26 +272,10 @@ test('the running items of a failed map finish within closeTimeoutMs', async () 
     expect({ ...outcome, file: String(outcome.file) }).toMatchObject({ ...CLEAN, file: 'head tail' });
 });
 
-test.for(['await threads.close();', ''])('%# an endless item of a failed map ends with a warning', async (end) => {
+test('an endless item of a failed map ends with a warning', async () => {
   const main = 'const threads = pool({ threads: 2 }); await threads.map([1e9, undefined], url).catch(() => {});';
-  const { code, stderr } = await run(SLOW_ITEM, main + end);
-  expect([code, stderr]).toEqual([0, expect.stringContaining('raise closeTimeoutMs')]);
-});
-
-test('a thread prints each line once that it writes while the program ends', async () => {
-  // The main thread blocks until the first line is on its way, so it never receives that line.
-  const tasks = `export default (words) => void (async () => {
-    while (Atomics.load(words, 0) === 0) await sleep(1); // [relaxed] pairs with the main thread's store
-    for (const line of [1, 2]) console.log(String(line));
-    Atomics.store(words, 1, 1); // [relaxed] pairs with the main thread's wait
-    Atomics.notify(words, 1);
-    await sleep(20);
-    console.log('3');
-  })();`;
-  const main = `const words = new Int32Array(new SharedArrayBuffer(8));
-    await pool({ threads: 1 }).run(words, url);
-    process.once('beforeExit', () => Atomics.store(words, 0, 1) && Atomics.wait(words, 1, 0));`;
-  expect(await run(tasks, main)).toMatchObject({ ...CLEAN, stdout: '1\n2\n3\n' });
+  for (const { code, stderr } of await Promise.all([CLOSE, ''].map((end) => run(SLOW_ITEM, main + end))))
+    expect([code, stderr]).toEqual([0, expect.stringContaining('raise closeTimeoutMs')]);
 });
 
 test.for([
@@ -211,65 +299,6 @@ test("the threads get the program's arguments, but do not take themselves for it
     console.log(JSON.stringify([await pool().run(0, url), ...(await threads.collectAsync('default', 1))]));`;
   const { stdout } = await run(tasks, main, '--rate', '3');
   expect(JSON.parse(stdout)).toEqual(Array(2).fill([false, '--rate', '3']));
-});
-
-const STREAMS = `data:text/javascript,${encodeURIComponent(`import { setTimeout as sleep } from 'node:timers/promises';
-  import { transfer } from '${INDEX}';
-  const moved = (stream) => transfer({ stream }, [stream]);
-  export const exit = () => process.exit(1);
-  export function rows(ended) {
-    process.on('exit', () => Atomics.notify(ended.fill(1), 0));
-    let row = 0;
-    const pull = (controller) => sleep(10).then(() => (row < 10 ? controller.enqueue(row++) : controller.close()));
-    return moved(new ReadableStream({ pull }));
-  }
-  export function sink(total) {
-    const write = (amount) => sleep(60).then(() => void (total[1] += amount));
-    return moved(new WritableStream({ write, close: () => void Atomics.notify(total.fill(1, 0, 1), 0) }));
-  }`)}`;
-
-async function streamOf<Stream = ReadableStream<number>>(name: string, options: PoolOptions = {}) {
-  const workers = pool({ threads: 1, ...options });
-  onTestFinished(() => workers.close({ force: true }));
-  const words = new Int32Array(new SharedArrayBuffer(8));
-  const { stream } = (await workers.module(STREAMS).run(name, words)) as { stream: Stream };
-  // pairs with the notifies in STREAMS
-  return { workers, stream, words, done: () => Atomics.waitAsync(words, 0, 0).value };
-}
-
-async function countOf(stream: ReadableStream<number>): Promise<number> {
-  let count = 0;
-  for await (const _ of stream) count++;
-  return count;
-}
-
-test.for(['close', 'idle'])('a returned stream outlasts %s, and its thread ends after it', async (ending) => {
-  const { workers, stream, done } = await streamOf(
-    'rows',
-    ending === 'idle' ? { idleTimeoutMs: 1 } : { closeTimeoutMs: 1 },
-  );
-  if (ending === 'close') await workers.close();
-  await sleep(50);
-  expect(await countOf(stream)).toBe(10);
-  await done();
-});
-
-test('cancelling a returned stream lets its thread end', async () => {
-  const { workers, stream, done, words } = await streamOf('rows');
-  await stream.cancel();
-  await workers.close();
-  await done();
-  expect(words[0]).toBe(1);
-});
-
-test('a returned writable stream gets its last chunks after close()', async () => {
-  const { workers, stream, words, done } = await streamOf<WritableStream<number>>('sink');
-  await workers.close();
-  const writer = stream.getWriter();
-  for (const amount of [1, 2, 3]) await writer.write(amount);
-  await writer.close();
-  await done();
-  expect(words[1]).toBe(6);
 });
 
 const SLOW_SINK = `export default function () {
@@ -296,16 +325,6 @@ test.for(['await threads.close();', ''])('%# chunks that the deadline cuts off f
     const writer = (await threads.run(0, url)).getWriter();
     ${closing} ${WRITE_ALL}`;
   expect(await run(SLOW_SINK, main)).toMatchObject({ code: 1, stderr: expect.stringContaining('writes may be lost') });
-});
-
-test.for([
-  ['force', 'ERR_CROSSCORE_CLOSED'],
-  ['exit', 'ERR_CROSSCORE_THREAD_ENDED'],
-])('the reader of a stream that %s cuts gets an error', async ([ending, code]) => {
-  const { workers, stream } = await streamOf('rows');
-  if (ending === 'force') await workers.close({ force: true });
-  else await expect(workers.module(STREAMS).run('exit')).rejects.toThrow();
-  await expect(countOf(stream)).rejects.toMatchObject({ cause: { code } });
 });
 
 test('a stream that nobody reads does not keep the program alive', async () => {
