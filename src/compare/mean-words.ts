@@ -1,7 +1,7 @@
 import { CI, formatInterval, IN_PROSE, shortTimes, times, withInterval } from '../io/quantity.ts';
 import { directionBeyond } from '../results/values/contest.ts';
 import { MIN_RUNS_FOR_VARIANCE } from './run-variation.ts';
-import type { FigureWithin, KeyRow, LabComparison, Mean, Means, Speeds, WorkloadMean } from './schema.ts';
+import type { FigureWithin, KeyRow, LabComparison, Means } from './schema.ts';
 
 export type Context = Pick<LabComparison, 'sides' | 'relativeTo' | 'isSameMachine' | 'noiseFloor'>;
 
@@ -12,10 +12,10 @@ type SidePair = readonly [one: number, other: number];
 const PRINTED_DIGITS = 3;
 
 export const MEANS_NOTE =
-  'Means are geometric, over the cases that every side measured, and each lab has the same weight. Independent work: the threads have data of their own. Contending: they share a lock, a counter, a barrier or a queue, and the speed is their total throughput.';
+  'Means are geometric, over the cases that every side measured, and each lab has the same weight.';
 
 /** `geometric mean of 12 benchmarks in 3 labs` */
-export function basisText({ cases, labs }: Pick<Mean, 'cases' | 'labs'>): string {
+export function basisText({ cases, labs }: Pick<Means, 'cases' | 'labs'>): string {
   return cases === 1 ? '1 benchmark' : `geometric mean of ${cases} benchmarks${labs > 1 ? ` in ${labs} labs` : ''}`;
 }
 
@@ -39,7 +39,7 @@ export function speedClause(row: KeyRow, context: Context): string {
 }
 
 /** Returns the fastest and the slowest side. */
-function extremesIn({ speed }: Pick<Speeds, 'speed'>): SidePair {
+function extremesIn({ speed }: Pick<KeyRow, 'speed'>): SidePair {
   const ranked = speed.flatMap((own, side) => (own === null ? [] : { value: own.estimate, side }));
   ranked.sort((a, b) => b.value - a.value);
   return ranked.length < 2 ? [0, 0] : [ranked[0].side, ranked[ranked.length - 1].side];
@@ -94,19 +94,19 @@ export function withVerdict(row: KeyRow, context: Context): KeyRow {
 }
 
 /** `1 thread`, `2–16 threads`, `16 vs. 64–88 threads` */
-export function threadsText({ threads }: Pick<WorkloadMean, 'threads'>): string {
+export function threadsText({ threads }: Pick<KeyRow, 'threads'>): string {
   const counts = threads.map((own) => (own === null ? '–' : [...new Set([own.min, own.max])].join('–')));
   const isShared = new Set(counts.filter((_, side) => threads[side] !== null)).size === 1;
   const text = isShared ? counts[threads.findIndex((own) => own !== null)] : counts.join(' vs. ');
   return `${text} ${threads.some((own) => own !== null && own.max > 1) ? 'threads' : 'thread'}`;
 }
 
-export function differInThreads({ threads }: Pick<WorkloadMean, 'threads'>): boolean {
+export function differInThreads({ threads }: Pick<KeyRow, 'threads'>): boolean {
   return new Set(threads.flatMap((own) => own?.max ?? [])).size > 1;
 }
 
 /** Returns what the interval of a side's lead over the slowest side is called. */
-export function intervalLabel(row: Pick<Speeds, 'speed' | 'runs'>, side: number): string {
+export function intervalLabel(row: Pick<KeyRow, 'speed' | 'runs'>, side: number): string {
   const [, slowest] = extremesIn(row);
   return Math.min(row.runs[side], row.runs[slowest]) < MIN_RUNS_FOR_VARIANCE ? `assumed ${CI}` : CI;
 }

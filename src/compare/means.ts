@@ -1,31 +1,22 @@
-/**
- * Geometric means of speed ratios. A barrier of 2 threads and one of 192 are different work, so cases are averaged
- * within a workload: one thread, equal thread counts, or the whole machine.
- */
-import { threadsOf } from '../results/values/case-roles.ts';
+/** Geometric means of speed ratios. */
 import { differInSettings, exclusionIn } from './cases.ts';
-import { MAIN_WORKLOADS, type Mean, type Means, WORKLOADS, type WorkloadMean } from './schema.ts';
+import type { Means } from './schema.ts';
 import type { ComparedCase, ComparedSection } from './sections.ts';
-import { hasEqualThreads, meanOfLabs, unequalWorkIn, withoutCalibrated, workloadOf, worksOf } from './workloads.ts';
+import { hasEqualThreads, meanOfLabs, unequalWorkIn, withoutCalibrated, worksOf } from './workloads.ts';
 
 /** @param sides - their number. */
 export function meansOf(rows: readonly ComparedCase[], sides: number): Means {
   const { cases, present } = meanCases(rows, sides);
-  const workloads = cases.map((row) => workloadOf(worksOf(row)));
-  const meansBy = <Name extends string>(names: readonly Name[], ofCases: readonly string[]) =>
-    names.flatMap((workload) => {
-      const own = cases.filter((_, at) => ofCases[at] === workload);
-      if (own.length === 0) return [];
-      return { workload, ...meanOver(own, present), threads: threadRanges(own), range: speedRanges(own, present) };
-    });
+  const speed = present.map((isPresent, side) => {
+    if (side === 0) return 1;
+    if (!isPresent || cases.length === 0) return null;
+    return meanOfLabs(cases.map((row) => ({ lab: row.record.lab.name, value: speedOf(row, side) })));
+  });
   return {
-    ...meanOver(cases, present),
+    cases: cases.length,
+    labs: new Set(cases.map(({ record }) => record.lab.name)).size,
+    speed,
     hasEqualThreads: cases.map(worksOf).every(hasEqualThreads),
-    workloads: meansBy(
-      WORKLOADS,
-      workloads.map((one) => (one === 'communicating' ? 'equal-threads' : one)),
-    ),
-    summary: meansBy(MAIN_WORKLOADS, workloads),
   };
 }
 
@@ -66,33 +57,7 @@ export function forMachines(sections: readonly ComparedSection[]): ComparedSecti
     .filter(({ rows }) => rows.length > 0);
 }
 
-function meanOver(cases: readonly ComparedCase[], present: readonly boolean[]): Mean {
-  return {
-    cases: cases.length,
-    labs: new Set(cases.map(({ record }) => record.lab.name)).size,
-    speed: present.map((isPresent, side) => {
-      if (side === 0) return 1;
-      if (!isPresent || cases.length === 0) return null;
-      return meanOfLabs(cases.map((row) => ({ lab: row.record.lab.name, value: speedOf(row, side) })));
-    }),
-  };
-}
-
 function speedOf({ result }: ComparedCase, side: number): number {
   const timeOn = (at: number) => result.sides[at]?.figure?.estimate ?? Number.NaN;
   return timeOn(0) / timeOn(side);
-}
-
-function speedRanges(cases: readonly ComparedCase[], present: readonly boolean[]): WorkloadMean['range'] {
-  return present.map((isPresent, side) => {
-    const speeds = cases.map((row) => speedOf(row, side));
-    return isPresent ? { min: Math.min(...speeds), max: Math.max(...speeds) } : null;
-  });
-}
-
-export function threadRanges(cases: readonly Pick<ComparedCase, 'occurrences'>[]): WorkloadMean['threads'] {
-  return cases[0].occurrences.map((_, side) => {
-    const counts = cases.flatMap(({ occurrences }) => occurrences[side].map(({ cell }) => threadsOf(cell)));
-    return counts.length === 0 ? null : { min: Math.min(...counts), max: Math.max(...counts) };
-  });
 }

@@ -3,7 +3,6 @@ import { threadsOf } from '../results/values/case-roles.ts';
 import { pairsOf } from '../results/values/pair-matrix.ts';
 import { cpusOf, usableCpus } from '../results/values/usable-cpus.ts';
 import { casesOf, type Occurrence } from './cases.ts';
-import type { MainWorkload, Workload } from './schema.ts';
 
 /** A case on one machine. It does not refer to its record, which a collection cannot keep. */
 export interface Work {
@@ -55,20 +54,10 @@ export function hasEqualThreads(works: readonly Work[]): boolean {
   return works.every(({ threads }) => threads === works[0].threads);
 }
 
-/** @param works - one for each machine. */
-export function workloadOf(works: readonly Work[]): Workload | MainWorkload {
-  if (works.every(({ threads }) => threads === 1)) return 'one-thread';
-  if (works.some(({ threads, cpus }) => threads > cpus)) return 'oversubscribed';
-  const isIndependent = works.some((work) => work.isIndependent);
-  if (!hasEqualThreads(works) || works.every(({ fillsMachine }) => fillsMachine))
-    return isIndependent ? 'independent' : 'contended';
-  return works[0].threads === 2 && !isIndependent ? 'communicating' : 'equal-threads';
-}
-
 /** How the work differs, as the beginning of a sentence. Such a case is in no mean. */
 export function unequalWorkIn(works: readonly Work[]): string | undefined {
   const cpus = works.map((work) => work.cpus);
-  if (workloadOf(works) === 'oversubscribed' && new Set(cpus).size > 1)
+  if (works.some((work) => work.threads > work.cpus) && new Set(cpus).size > 1)
     return `The oversubscribed threads ran on different numbers of CPUs (${cpus.join(' against ')})`;
   const distances = works.flatMap(({ distance }) => distance ?? []);
   return new Set(distances).size > 1 ? 'The median pair of CPUs is at different distances' : undefined;

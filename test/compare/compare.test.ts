@@ -132,20 +132,6 @@ test('machines cloned from one image are different machines', () => {
   expect(compareSides(unknown, { ...OPTIONS, isSameMachine: true }).isSameMachine).toBe(true);
 });
 
-test('with three machines, a conclusion names the facts that divide them in the same way', () => {
-  const { os } = series({ name: 'a', runs: 1 }).runs[0].record.machine;
-  const slow = (name: string, release: string, distro: string, isSlow: boolean) =>
-    series({
-      name,
-      runs: 1,
-      machine: { id: name, os: { ...os, release, distro } },
-      factor: (cell) => (isSlow && cell.subject === 'spsc-batch' ? 10 : 1),
-    });
-  const sides = [slow('a', '6', 'x', false), slow('bb', '6', 'y', false), slow('ccc', '7', 'y', true)];
-  const [conclusion] = compareSides(sides, OPTIONS).conclusions;
-  expect(conclusion.goesWith).toEqual(['Kernel']);
-});
-
 test.each([
   [
     [44],

@@ -82,7 +82,7 @@ test.each(['one machine', 'two'])('a case with other parameters is in no mean on
     return sideOf([{ ...run, cells, machine: { ...run.machine, id: machines === 'two' ? `${pauses}` : 'one' } }]);
   });
   const { comparison, markdown } = await shownComparison(sides);
-  const speeds = [...comparison.means.speed, ...comparison.equalWork.map(({ speed }) => speed[0]?.estimate)];
+  const speeds = [...comparison.means.speed, ...comparison.keyRows.map(({ speed }) => speed[0]?.estimate)];
   expect(new Set(speeds.map((speed) => speed?.toFixed(2)))).toEqual(new Set(['1.00']));
   expect(markdown()).toMatch(/\| contended: mcs.*(?:\*|other parameters)/);
 });

@@ -3,12 +3,9 @@ import { readGallery } from '../../src/cli/lab/gallery.ts';
 import { printTable } from '../../src/cli/results/compare-table.ts';
 import { compareSides } from '../../src/compare/compare.ts';
 import { speedVerdict } from '../../src/compare/headline.ts';
-import { threadsText } from '../../src/compare/mean-words.ts';
-import { ratioBars } from '../../src/compare/page/charts.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
 import type { LabComparison } from '../../src/compare/schema.ts';
 import { keyTable } from '../../src/compare/summary.ts';
-import { SWEPT_NAMES } from '../../src/compare/thread-sweeps.ts';
 import { caveats } from '../../src/compare/words.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { upgradeConclusions } from '../../src/results/format/upgrade-conclusions.ts';
@@ -20,16 +17,6 @@ import { type MachinePlan, runOn, sideOf } from './series.ts';
 const compare = (sides: readonly Side[]) => compareSides(sides, { reference: null, isSameMachine: false });
 
 const leadSentence = (comparison: LabComparison) => speedVerdict(comparison).join(' ');
-
-/** Returns each stored mean of a swept workload as one line. */
-function tableOf(sides: readonly Side[]): string[] {
-  return compare(sides).equalWork.flatMap((row) => {
-    if (row.workload !== 'independent' && row.workload !== 'contended') return [];
-    const speeds = row.speed.map((own) => `${own?.estimate.toFixed(1)}x`).join(' ');
-    const threads = threadsText(row);
-    return `${SWEPT_NAMES[row.workload]}, ${row.kind === 'best' ? `at best ${speeds} ${threads}` : `${threads} ${speeds}`}`;
-  });
-}
 
 function labOn(name: string, plan: MachinePlan, isIndependent = false): LabResult {
   const run = runOn(plan);
@@ -53,17 +40,7 @@ function machine(label: string, sweep: readonly number[], slowdown = 1): Side {
 describe('machines of different sizes', () => {
   const sides = [machine('small', [1, 2, 4, 8]), machine('large', [1, 2, 4, 8, 16, 48], 2)];
 
-  test('are compared at each thread count that they share, and at the best count of each', () => {
-    expect(tableOf(sides)).toEqual([
-      'Independent work, 2 threads 2.0x 1.0x',
-      'Independent work, 4 threads 2.0x 1.0x',
-      'Independent work, 8 threads 2.0x 1.0x',
-      'Independent work, at best 1.0x 3.0x 8 vs. 48 threads',
-      'Contending, 2 threads 2.0x 1.0x',
-      'Contending, 4 threads 2.0x 1.0x',
-      'Contending, 8 threads 2.0x 1.0x',
-      'Contending, at best 2.0x 1.0x 2 threads',
-    ]);
+  test('are compared at the highest count that they share, and on all their CPUs', () => {
     expect(leadSentence(compare(sides))).toMatch(
       / and 8 threads, small is 2\.0x as fast as large \(assumed 95 % CI .* 48 vs\. 8 threads, large is 3\.0x as fast as small/,
     );
@@ -74,23 +51,18 @@ describe('machines of different sizes', () => {
     expect(leadSentence(three)).toContain('48 vs. 8 threads, large is 3.0x as fast as small');
   });
 
-  test('keep the released means, which set all CPUs against all CPUs', () => {
-    const contended = compare(sides).means.summary.find(({ workload }) => workload === 'contended');
-    expect(contended).toMatchObject({ speed: [1, expect.closeTo(1 / 12)], threads: [{ max: 8 }, { max: 48 }] });
-  });
-
   test('are compared on what an older suite shares with a newer one', () => {
-    const rows = tableOf([machine('old', [1, 2, 16]), machine('new', [1, 2, 4, 8, 16, 48], 2)]);
-    expect(rows.filter((row) => /^Contending, \d/.test(row))).toEqual([
-      'Contending, 2 threads 2.0x 1.0x',
-      'Contending, 16 threads 2.0x 1.0x',
-    ]);
+    const { keyRows } = compare([machine('old', [1, 2, 16]), machine('new', [1, 2, 4, 8, 16, 48], 2)]);
+    expect(keyRows.find(({ lab }) => lab === 'shared')).toMatchObject({
+      threads: [{ max: 16 }, { max: 16 }],
+      speed: [{ estimate: expect.closeTo(2) }, { estimate: 1 }],
+    });
   });
 
   test('get no row for contention without a shared count, but advice', () => {
     const apart = [machine('small', [1, 8]), machine('large', [1, 48])];
-    expect(tableOf(apart).filter((row) => row.startsWith('Contending'))).toEqual([]);
-    expect(caveats(compare(apart)).join(' ')).toMatch(/The runs share no thread count for .*contended work/);
+    expect(compare(apart).keyRows.find(({ lab }) => lab === 'shared')?.threads).toMatchObject([{ max: 1 }, { max: 1 }]);
+    expect(caveats(compare(apart)).join(' ')).toMatch(/runs of shared and own share no count/);
   });
 });
 
@@ -103,12 +75,6 @@ test('counters on cache lines of their own are independent work, and those that 
   };
   expect(strides(true)).toEqual(new Set([64, 128, 256]));
   expect(Math.max(...strides(false))).toBe(32);
-});
-
-test('the label of a bar has its confidence interval, so that the value does not read as the upper limit', () => {
-  const { sides } = compare([machine('a', [1, 2]), machine('b', [1, 2])]);
-  const row = { name: 'row', sides: [{ figure: { estimate: 2.1, low: 1.4, high: 3.1 } }, null] };
-  expect(JSON.stringify(ratioBars([row], 'speed', sides).data)).toContain('"figure":"2.1x (1.4–3.1)"');
 });
 
 describe('a row of one case', () => {
@@ -124,7 +90,7 @@ describe('a row of one case', () => {
     expect(rows[0].name).toContain('per acquisition');
     expect(rows[0].values).toEqual(['32.1 ns', '68.9 ns', '2.1x']);
     expect(leadSentence(comparison)).toContain('a is 2.1x as fast as b');
-    expect(comparison.equalWork[0].speed[0]?.estimate).toBeCloseTo(68.94 / 32.06, 6);
+    expect(comparison.keyRows[0].speed[0]?.estimate).toBeCloseTo(68.94 / 32.06, 6);
   });
 
   test.each([80, 60, 40])('keeps its times at %i columns', (columns) => {
@@ -185,27 +151,14 @@ describe('the recommended algorithm', () => {
     const sides = ['a', 'b'].map((label) =>
       sideOf([upgradeConclusions({ ...runOn({ label, cpus: 2, contended: [2] }), ...stored })]),
     );
-    expect(compare(sides).equalWork[0].subject).toBe('ticket');
-  });
-
-  test('winners are named only where the machines disagree', () => {
-    const winnersDiffer = (mcsNs: number) => {
-      const plans = [200, mcsNs].map((ns, side) => ({
-        label: `side ${side}`,
-        cpus: 2,
-        contended: [2],
-        costNs: (subject: string) => (subject === 'mcs' ? ns : 100),
-      }));
-      return compare(plans.map((plan) => sideOf([runOn(plan)]))).conclusions.length > 0;
-    };
-    expect([300, 98, 50].map(winnersDiffer)).toEqual([false, false, true]);
+    expect(compare(sides).keyRows[0].subject).toBe('ticket');
   });
 });
 
 describe('the confidence interval of the headline', () => {
   const runsOf = (label: string, times: readonly number[]) =>
     sideOf(times.map((ns) => runOn({ label, cpus: 2, contended: [2], costNs: () => ns })));
-  const leadOf = (sides: readonly Side[]) => compare(sides).equalWork[0].speed[0]!;
+  const leadOf = (sides: readonly Side[]) => compare(sides).keyRows[0].speed[0]!;
 
   test('allows for the variation between runs where a side has one, and says how to measure it', () => {
     const comparison = compare([runsOf('a', [100]), runsOf('b', [118, 120, 122])]);
@@ -231,7 +184,7 @@ describe('the confidence interval of the headline', () => {
     expect(widthOf([40, 250])).toBeGreaterThan(widthOf([100]));
   });
 
-  test('of a mean is not widened by a second run of one lab, and no side with several runs is said to have one', () => {
+  test('is not said to rest on a single run if one lab has several', () => {
     const run = (lab: string, label: string, ns: number) =>
       labOn(lab, { label, cpus: 2, contended: [2], costNs: () => ns });
     const withRuns = (...more: LabResult[]) =>
@@ -239,12 +192,7 @@ describe('the confidence interval of the headline', () => {
         sideOf([run('first', 'a', 100), run('second', 'a', 100), ...more]),
         sideOf([run('first', 'b', 200), run('second', 'b', 200)]),
       ]);
-    const [single, mixed] = [withRuns(), withRuns(run('first', 'a', 130))];
-    const [before, after] = [single, mixed].map(({ equalWork }) => {
-      const { low, high } = equalWork.find(({ kind }) => kind === 'overall')!.speed[0]!;
-      return high! / low!;
-    });
-    expect(after).toBeCloseTo(before);
+    const mixed = withRuns(run('first', 'a', 130));
     expect(caveats(mixed).join(' ')).toMatch(/^Fewer than 3 runs cannot /);
   });
 

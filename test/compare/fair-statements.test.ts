@@ -5,7 +5,6 @@ import { answerFor } from '../../src/compare/answer.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
 import { caveats, remarks } from '../../src/compare/words.ts';
-import { MODEL_MARGIN } from '../../src/results/caveats/model-error.ts';
 import { recordedSide } from '../results/recorded-runs.ts';
 import { withoutLibraries } from './page-text.ts';
 import { type MachinePlan, runOn, sideOf } from './series.ts';
@@ -19,8 +18,8 @@ test('oversubscribed cases have a mean only on equal numbers of CPUs', async () 
   const small = { cpus: 4, contended: [4], crowded: [16] };
   const against = (crowdedCpus: number) =>
     compare(machines(small, { cpus: 32, contended: [32], crowded: [8], crowdedCpus }));
-  expect((await against(4)).means.workloads.map(({ workload }) => workload)).toEqual(['contended', 'oversubscribed']);
-  expect((await against(2)).means.workloads.map(({ workload }) => workload)).toEqual(['contended']);
+  expect((await against(4)).means.cases).toBe(4);
+  expect((await against(2)).means.cases).toBe(2);
   expect((await against(2)).notes).toContain(
     'The oversubscribed threads ran on different numbers of CPUs (4 against 2), so the means leave out 2 cases of “crowded”.',
   );
@@ -48,29 +47,6 @@ test('simulated sides come with the limits of the model, and without confidence 
   expect(remarks(comparison).join(' ')).toContain('counts as a full core');
   expect(withoutLibraries(renderComparison(await answerFor(sides)))).not.toContain('in brackets');
 });
-
-test.for([
-  [MODEL_MARGIN.usual - 0.1, 0, 'lock'],
-  [MODEL_MARGIN.usual + 0.1, 1, 'lock'],
-  [MODEL_MARGIN.rings - 0.1, 0, 'ring'],
-  [MODEL_MARGIN.rings + 0.1, 1, 'ring'],
-] as const)(
-  'simulations whose different winners lead by %fx have %i differing rankings',
-  async ([lead, count, kind]) => {
-    const sides = ['ticket', 'mcs'].map((label) => {
-      const run = runOn({
-        label,
-        cpus: 4,
-        contended: [4],
-        costNs: (subject) => (subject === label ? 100 : 100 * lead),
-      });
-      return sideOf([{ ...run, cells: run.cells.map((cell) => ({ ...cell, kind, simulated: true as const })) }]);
-    });
-    expect((await compare(sides)).conclusions.filter(({ question }) => question.startsWith('Fastest'))).toHaveLength(
-      count,
-    );
-  },
-);
 
 test('two placement policies that chose the same CPUs are no difference', async () => {
   const [one, other] = ['one', 'other'].map((label) => runOn({ label, cpus: 2, crowded: [8] }));

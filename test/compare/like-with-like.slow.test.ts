@@ -43,7 +43,7 @@ async function answersOf(sides: readonly Side[]): Promise<unknown> {
       bySide(values),
       speedups.flatMap((speedup) => (speedup ? Math.abs(Math.log(speedup.estimate)).toFixed(6) : [])).sort(),
     ]),
-    conclusions: comparison.conclusions.length,
+    verdicts: comparison.bestStrategies?.map(({ verdict }) => verdict).sort(),
   };
 }
 
@@ -91,9 +91,8 @@ test('copies of the same runs are equal, also if one side has more labs with the
   const sides = [2, 4].map((count) => sideOf(runs.slice(0, count).map((run) => copyOn(`has-${count}`, run))));
   const comparison = await compare(sides);
   expect(comparison.labs.map(({ lab }) => lab)).toEqual(['latency', 'ringbuf']);
-  expect(new Set(comparison.equalWork.flatMap(({ speed }) => speed.map((one) => one?.estimate)))).toEqual(new Set([1]));
-  expect(comparison.means.summary.map(({ workload }) => workload)).toEqual(['one-thread', 'communicating']);
-  expect(comparison.conclusions).toEqual([]);
+  expect(new Set(comparison.keyRows.flatMap(({ speed }) => speed.map((one) => one?.estimate)))).toEqual(new Set([1]));
+  expect(comparison.bestStrategies?.filter(({ verdict }) => verdict === 'differs')).toEqual([]);
   expect((await answerFor(sides, { isSameMachine: true })).comparison.means).toMatchObject({ labs: 2, speed: [1, 1] });
 });
 

@@ -5,7 +5,6 @@ import { chartsOf } from '../../src/compare/collect/charts.ts';
 import { Collection } from '../../src/compare/collect/collection.ts';
 import { compareSides, sectionsOf } from '../../src/compare/compare.ts';
 import { matchSides } from '../../src/compare/match-cells.ts';
-import { curvesOf } from '../../src/compare/page/curves.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import type { Effort, LabSpec } from '../../src/lab/spec.ts';
@@ -68,19 +67,12 @@ test('oversubscribed locks compare in either order, with what each side used', (
   }
 });
 
-test("a case on two CPUs is a row of its curve's section, but no point of the large machine's curve", () => {
+test("a case on two CPUs is a row of its curve's section", () => {
   const [small, large] = [runOf(counters, 4, 'default'), runOf(counters, 88, 'default')];
-  const own = large.cells.filter(({ id, subject }) => subject === 'fetch-add' && large.sections[0].cells.includes(id));
-  const onCurve = [...new Set(own.map(({ threads }) => threads))];
   for (const sides of [sidesOf(small, large), sidesOf(large, small)]) {
     const [adding, ...others] = sectionsOf(sides, compareSides(sides, OPTIONS));
     expect(others.map(({ section }) => section.id)).not.toContain('adding-crowded');
     expect(adding.rows.map(({ result }) => result.label)).toContain('fetch-add (oversubscribed)');
-    const curve = curvesOf(adding).find(
-      ({ label, side }) => label === 'fetch-add' && sides[side].runs[0].record === large,
-    );
-    expect(curve?.points.map(({ x }) => x)).toEqual(onCurve);
-    expect(curve?.points.map(({ occurrences }) => occurrences[0].cell.placement.policy)).not.toContain('0,1');
   }
   const twins = compareSides(sidesOf(large, runOf(counters, 88, 'default')), OPTIONS);
   expect(twins.tables.map(({ title }) => title)).toContainEqual(expect.stringMatching(/oversubscribed on 2 CPUs$/));

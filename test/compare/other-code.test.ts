@@ -42,7 +42,7 @@ describe('compare', () => {
     'leaves a case with another %s out of its summary',
     async (hash) => {
       const comparison = await compare([run('a'), run('b', ['mcs'], hash)]);
-      const speeds = comparison.equalWork.flatMap(({ speed }) => speed.map((own) => own?.estimate));
+      const speeds = comparison.keyRows.flatMap(({ speed }) => speed.map((own) => own?.estimate));
       expect(new Set([...speeds, ...comparison.means.speed].map((speed) => speed?.toFixed(2)))).toEqual(
         new Set(['1.00']),
       );
@@ -50,12 +50,10 @@ describe('compare', () => {
     },
   );
 
-  test('marks the case, and reports neither other winners nor other conclusions', async () => {
+  test('marks the case', async () => {
     const runs = [run('a'), run('b', ['mcs'])];
     const answer = await answerFor(runs.map((own) => sideOf([own])));
-    const { comparison } = answer;
     expect(renderMarkdown(answer)).toMatch(/mcs.*\* \|.* 4\.0x/);
-    expect(comparison.conclusions).toEqual([]);
   });
 
   test('still compares runs that share no code, and says so first', async () => {

@@ -79,19 +79,6 @@ test('a machine that is three times slower throughout is said to be, in throughp
   expect((await compare(sides)).headline).toContain('m1 is 3.0x as fast as m3');
 });
 
-test('the page opens with one chart by thread count, and folds the cases', async () => {
-  const sides = [8, 32].map((cpus) => {
-    const sweep = [1, 2, 4, 8, 16, 32].filter((threads) => threads <= cpus);
-    return sideOf([runOn({ label: `${cpus} CPUs`, cpus, sweep, costNs: (_, threads) => 10 * threads })]);
-  });
-  const page = await pageOf(sides);
-  expect(chartsOf(page)[0].data.datasets.map((one) => [one.label, ...pointsOf(one, 'x')])).toEqual([
-    ['Contending, 8 CPUs', 2, 4, 8],
-    ['Contending, 32 CPUs', 2, 4, 8, 16, 32],
-  ]);
-  expect(page.slice(0, page.indexOf('<details')).match(/<canvas/g)).toHaveLength(1);
-});
-
 test('with several labs, each has the same weight, and its cases in the page’s one fold', async () => {
   const suite = (label: string, ...costs: number[]) =>
     sideOf(
@@ -101,7 +88,7 @@ test('with several labs, each has the same weight, and its cases in the page’s
       }),
     );
   const sides = [suite('old', 800, 100), suite('new', 100, 200)];
-  expect((await compare(sides)).equalWork.find(({ kind }) => kind === 'overall')?.speed[1]?.estimate).toBeCloseTo(2);
+  expect((await compare(sides)).means.speed[1]).toBeCloseTo(2);
   const page = await pageOf(sides);
   expect(new Set(page.match(/<h3>lab\d/g)).size).toBe(2);
   expect(page.match(/<summary>\d+ cases/g)).toHaveLength(1);
@@ -112,22 +99,6 @@ test('single runs of one machine give a mean ratio, and say that it is no verdic
   expect((await compare(sides)).headline).toMatch(
     /^On average, v2 is 0\.(49|50)\dx as fast as v1 \(geometric mean of \d+ benchmarks\)\. Only repeated runs can [^.]+\.$/,
   );
-});
-
-test('bars have a series for each machine, and curves each machine’s own thread counts', async () => {
-  const charts = chartsOf(await pageOf(smallAndLarge()));
-  const bars = charts.find(({ data }) => data.labels?.join() === 'ticket,mcs');
-  expect(bars?.data.datasets.map((one) => [one.label, ...pointsOf(one, 'x')])).toEqual([
-    ['laptop', 20e6, 10e6],
-    ['server', 625e3, 5e6],
-  ]);
-  const curves = charts.slice(1).find(({ data }) => data.datasets[0].showLine)?.data.datasets ?? [];
-  expect(curves.map((one) => [one.label, ...pointsOf(one, 'x')])).toEqual([
-    ['ticket, laptop', 1, 4, 16],
-    ['ticket, server', 1, 22, 88],
-    ['mcs, laptop', 1, 4, 16],
-    ['mcs, server', 1, 22, 88],
-  ]);
 });
 
 test('heat maps share one colour scale', async () => {
@@ -144,18 +115,10 @@ test('heat maps share one colour scale', async () => {
   expect(new Set([...small, ...large]).size).toBe(3);
 });
 
-test.each([40, 80])(
-  'a terminal of %i columns opens with machines, answer, table and fastest algorithms',
-  async (columns) => {
-    const lines: string[] = [];
-    printComparison(
-      { line: (text = '') => lines.push(text), columns, colour: false },
-      await answerFor(smallAndLarge()),
-    );
-    expect(lines.filter((line) => textWidth(line) > columns)).toEqual([]);
-    expect(lines.filter((line) => line.includes('…'))).toEqual([]);
-    expect(lines.slice(0, 50).join(' ')).toMatch(
-      /laptop.*server.*1\.4x.*benchmarks.*Fastest.*laptop +ticket.*server +mcs/,
-    );
-  },
-);
+test.each([40, 80])('a terminal of %i columns opens with machines, answer and table', async (columns) => {
+  const lines: string[] = [];
+  printComparison({ line: (text = '') => lines.push(text), columns, colour: false }, await answerFor(smallAndLarge()));
+  expect(lines.filter((line) => textWidth(line) > columns)).toEqual([]);
+  expect(lines.filter((line) => line.includes('…'))).toEqual([]);
+  expect(lines.slice(0, 50).join(' ')).toMatch(/laptop.*server.*1\.4x.*benchmarks/);
+});

@@ -21,13 +21,13 @@ function recordedRings(machine: string, runs: readonly number[]): Side<AnyRun> {
 test('the interval from one run of each contains the ratio from all runs in at least 90 % of the pairs', async () => {
   const epyc = recordedRings('epyc', [1, 2, 3, 4, 5, 6, 7]);
   const xeon = recordedRings('xeon', [1, 2, 3]);
-  const [fromAll] = (await compare([epyc, xeon])).equalWork;
+  const [fromAll] = (await compare([epyc, xeon])).keyRows;
   expect(fromAll).toMatchObject({ subject: 'ring()', runs: [epyc.runs.length, xeon.runs.length] });
   const truth = fromAll.speed[0]!.estimate;
   const pairs = epyc.runs.flatMap((a) => xeon.runs.map((b) => [a, b].map((run) => ({ from: run.path, runs: [run] }))));
   expect(pairs.length).toBeGreaterThanOrEqual(21);
   const options = { reference: null, isSameMachine: false };
-  const leads = pairs.map((pair) => compareSides(pair, options).equalWork[0].speed[0]!);
+  const leads = pairs.map((pair) => compareSides(pair, options).keyRows[0].speed[0]!);
   expect(leads.filter(({ low, high }) => low! <= truth && truth <= high!).length / pairs.length).toBeGreaterThan(0.9);
 }, 120_000);
 
