@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import type { RunOfSeries } from '../../src/cli/lab/turn.ts';
 import { createRunId } from '../../src/lab/measure/run-id.ts';
 import { RunProcess } from '../../src/lab/measure/turns.ts';
-import type { AnyRun } from '../../src/results/format/schema.ts';
+import type { RunFields } from '../../src/results/format/schema.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { typicalOf } from './interleave.ts';
 
@@ -82,7 +82,7 @@ export async function alternate(
 
   const { result, stderr } = await labRun.ended();
   // The programs were timed at every distance between the CPUs, so all the lab's trials count too.
-  const record: AnyRun | undefined = result?.record;
+  const record: RunFields | undefined = result?.record;
   const rows = record ? summarize(record)[0].rows : [];
   const labNs = subjects.map((subject) => {
     const ns = rows.find(({ cell }) => cell.subject === subject && cell.threads === threads)?.perOpNs;

@@ -5,7 +5,7 @@ import type { Kind } from '../../src/contract.ts';
 import { markdownTable } from '../../src/io/markdown-table.ts';
 import { shortTimes, significant } from '../../src/io/quantity.ts';
 import type { Registry } from '../../src/kernel/registry.ts';
-import type { Cell, StoredRun } from '../../src/results/format/schema.ts';
+import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { atDistance, distinctRoundTrips, roundTripsOf } from '../../src/results/values/trials-at-distance.ts';
 import { nsPerOp, trialValue } from '../../src/results/values/value.ts';
 import { factorOf, geometricMean } from '../../src/simulate/check/agreement.ts';
@@ -41,7 +41,7 @@ export interface ComparedCase extends MeasuredCase {
 }
 
 /** Returns the machine's default runs and those of its suite. */
-function readRuns(): StoredRun[] {
+function readRuns(): LabResult[] {
   const sides = [referenceSide(MACHINE, LABS, new Set()), referenceSide(MACHINE, LABS, LABS)];
   const runs = sides.flatMap((side) => side?.runs ?? []);
   // Both sides have the default run of a lab that the suite lacks.
@@ -49,7 +49,7 @@ function readRuns(): StoredRun[] {
 }
 
 /** Returns the median times of each tight loop of two pinned threads that has enough trials at both distances. */
-function measuredCases(registry: Registry, runs: readonly StoredRun[]): MeasuredCase[] {
+function measuredCases(registry: Registry, runs: readonly LabResult[]): MeasuredCase[] {
   const [near, far] = nearAndFar(runs).map((ns) => {
     const cells = runs.flatMap((run) => comparableCells(atDistance(run, ns)));
     const loops = cells.filter((cell) => isTightLoop(registry, cell));
@@ -106,7 +106,7 @@ export function errorOf({ nearNs, farNs, simulatedRatio }: ComparedCase): number
   return factorOf(simulatedRatio, farNs / nearNs);
 }
 
-function nearAndFar(runs: readonly StoredRun[]): number[] {
+function nearAndFar(runs: readonly LabResult[]): number[] {
   const roundTripsNs = distinctRoundTrips(runs);
   return [Math.min(...roundTripsNs), Math.max(...roundTripsNs)];
 }

@@ -2,14 +2,17 @@
 
 import { counted, listed } from '../io/counted.ts';
 import { shortDuration } from '../io/quantity.ts';
-import type { AnyRun, LabResult } from '../results/format/schema.ts';
-import { suiteDistanceNotice } from '../results/text/distance-text.ts';
+import type { LabResult } from '../results/format/schema.ts';
+import { isVirtual, suiteDistanceNotice } from '../results/text/distance-text.ts';
 import { similarCost } from '../results/values/basic-costs.ts';
 import {
   atCommonDistance,
+  atDistance,
   differInDistance,
+  distinctDistances,
   distinctRoundTrips,
   interruptedRoundTripNs,
+  isAffectedByDistance,
   labsAtOneDistance,
   reportedRoundTripNs,
   reportedRoundTrips,
@@ -25,12 +28,80 @@ type Runs = readonly LabResult[];
 /** A comparison at a common distance is worth losing up to half of a side's cases. */
 const MIN_COMMON_SHARE = 0.5;
 
-export function sideAtOneDistance(side: Side<AnyRun>): Side {
-  return withRecords(side, labsAtOneDistance(recordsOf(side)));
+/** Merges the runs of each lab at one distance. A series has the distances of its own screen, and a single run keeps its own. */
+export function sideAtOneDistance(side: Side): Side {
+  const series = [...Map.groupBy(recordsOf(side), ({ seriesId }) => seriesId).values()];
+  const selected = series.flatMap(labsAtOneDistance);
+  const merged = byLab([selected]).flatMap(([runs]) => atCommonDistance([runs])[0]);
+  return withRecords(side, merged);
+}
+
+/** Keeps the runs of each machine and lab at one distance, such that the machines' round trips are the closest. */
+export function sidesAtClosestDistance(sides: readonly Side[]): Side[] {
+  const labs = byLab(sides.map(recordsOf)).map((groups) => {
+    const chosen = closestRoundTrips(groups.map(reportedRoundTrips));
+    return groups.map((runs, side) => runsAt(runs, chosen[side]));
+  });
+  return sides.map((side, at) => {
+    const kept = labs.flatMap((groups) => groups[at]);
+    const { runs = [], runsAtOtherDistance = [] } = Object.groupBy(side.runs, ({ record }) =>
+      kept.some((run) => isSameRun(run, record)) ? 'runs' : 'runsAtOtherDistance',
+    );
+    return withRecords({ ...side, runs, runsAtOtherDistance }, kept);
+  });
+}
+
+/** Returns one of each machine's round trips, with the smallest spread. Among equals, the earlier ones are taken. */
+function closestRoundTrips(machines: readonly (readonly number[])[]): (number | undefined)[] {
+  const gap = (a: number, b: number): number => Math.abs(Math.log(a / b));
+  const choices = machines
+    .flat()
+    .map((anchorNs) => machines.map((times) => times.toSorted((a, b) => gap(a, anchorNs) - gap(b, anchorNs)).at(0)));
+  const spreadOf = (choice: readonly (number | undefined)[]): number => {
+    const times = choice.filter((ns) => ns !== undefined);
+    return Math.max(...times) / Math.min(...times);
+  };
+  return choices.sort((a, b) => spreadOf(a) - spreadOf(b)).at(0) ?? [];
+}
+
+/** Returns the runs of one lab that report at this distance. The rest of their series joins them, as on its own screen. */
+export function runsAt(runs: Runs, roundTripNs: number | undefined): LabResult[] {
+  const isElsewhere = (run: LabResult): boolean => {
+    const ownNs = isAffectedByDistance(run) ? reportedRoundTripNs(run) : undefined;
+    return ownNs !== undefined && roundTripNs !== undefined && !isSameDistance(ownNs, roundTripNs);
+  };
+  const series = new Set(runs.filter((run) => !isElsewhere(run)).map(({ seriesId }) => seriesId));
+  return runs
+    .filter(({ seriesId }) => series.has(seriesId))
+    .map((run) => (isElsewhere(run) ? atDistance(run, Number(roundTripNs)) : run));
+}
+
+/** Names the machines' round trips if a comparison has chosen them, or if a virtual machine's is unlike another's. */
+export function roundTripSentence(sides: readonly Side[], titles: readonly string[]): string[] {
+  const runs = sides.map((side) => recordsOf(side).filter(isAffectedByDistance));
+  const clauses = runs.flatMap((own, side) => {
+    const times = reportedRoundTrips(own).map((ns) => shortDuration(ns));
+    return times.length > 0 ? `${times.join(' or ')} on ${titles[side]}` : [];
+  });
+  if (clauses.length < 2) return [];
+  if (sides.some(({ runsAtOtherDistance = [] }) => runsAtOtherDistance.length > 0))
+    return [`These are the runs with the closest core-to-core round trips, ${listed(clauses)}.`];
+  const differ = runs.flat().some(isVirtual) && byLab(runs).some((groups) => differInDistance(groups.flat()));
+  return differ ? [`The core-to-core round trip took ${listed(clauses)}.`] : [];
+}
+
+/** Returns a sentence if some runs of a machine are left out for their distance. */
+export function leftOutRunsNote(roundTripsNs: readonly number[], title: string): string[] {
+  if (roundTripsNs.length === 0) return [];
+  const times = listed(distinctDistances(roundTripsNs).map((ns) => shortDuration(ns)));
+  const verb = roundTripsNs.length > 1 ? 'are' : 'is';
+  return [
+    `${title}: ${counted(roundTripsNs.length, 'run')} with a core-to-core round trip of ${times} ${verb} left out, because runs at different distances are not averaged.`,
+  ];
 }
 
 /** Puts each lab of these sides of one machine at a distance that they share, if there is one. */
-export function sidesAtCommonDistance(stored: readonly Side<AnyRun>[]): Side[] {
+export function sidesAtCommonDistance(stored: readonly Side[]): Side[] {
   const sides = stored.map(sideAtOneDistance);
   const labs = byLab(sides.map(recordsOf)).map((groups) => atCommonDistance(groups, MIN_COMMON_SHARE));
   return sides.map((side, at) =>
@@ -87,11 +158,15 @@ export function recordsOf({ runs }: Pick<Side, 'runs'>): LabResult[] {
   return runs.map(({ record }) => record);
 }
 
-function withRecords(side: Side<AnyRun>, records: Runs): Side {
-  const byLab = Map.groupBy(records, ({ lab }) => lab.name);
-  // The runs of each lab have kept their order.
-  const runs = side.runs.map((run) => ({ ...run, record: byLab.get(run.record.lab.name)?.shift() ?? run.record }));
-  return { ...side, runs };
+function withRecords(side: Side, records: Runs): Side {
+  const byId = Map.groupBy(records, ({ runId }) => runId);
+  const selected = (record: LabResult): LabResult =>
+    byId.get(record.runId)?.find((run) => isSameRun(run, record)) ?? record;
+  return { ...side, runs: side.runs.map((run) => ({ ...run, record: selected(run.record) })) };
+}
+
+function isSameRun(a: LabResult, b: LabResult): boolean {
+  return a.runId === b.runId && a.lab.name === b.lab.name;
 }
 
 /** A lab whose trials do not allow the distance of its suite, or whose controls were mostly interrupted. */

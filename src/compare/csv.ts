@@ -1,34 +1,38 @@
 /** The runs of all sides as tables for pandas and R. */
 
 import { placementMarks } from '../results/caveats/placement-doubts.ts';
-import { CELL_HEADER, cellLine, csvLine, paramsText } from '../results/format/csv.ts';
+import { CELL_HEADER, type CsvValue, cellLine, csvLine, paramsText } from '../results/format/csv.ts';
 import type { LabResult } from '../results/format/schema.ts';
 import { resamplingOf } from '../results/values/resampling.ts';
-import { withAllTrials } from '../results/values/trials-at-distance.ts';
+import { reportedRoundTripNs, withAllTrials } from '../results/values/trials-at-distance.ts';
 import { failureOf, trialValue } from '../results/values/value.ts';
 import { figuresOf } from './collect/figures.ts';
 import type { Side } from './read-sides.ts';
 
 /** Returns each run with the name of its side. */
 function namedRuns(sides: readonly Side[], names: readonly string[]): { record: LabResult; name: string }[] {
-  return sides.flatMap(({ runs }, at) => runs.map(({ record }) => ({ record, name: names[at] })));
+  return sides.flatMap(({ runs, runsAtOtherDistance = [] }, at) =>
+    [...runs, ...runsAtOtherDistance].map(({ record }) => ({ record, name: names[at] })),
+  );
 }
 
 /** A line for each cell and section of each run. */
 export function* cellTable(sides: readonly Side[], names: readonly string[]): Generator<string> {
-  yield withLastValue(CELL_HEADER, 'name');
+  yield withValues(CELL_HEADER, ['name', 'round_trip_ns']);
   for (const { record, name } of namedRuns(sides, names)) {
+    const source = [name, reportedRoundTripNs(record)];
     const cells = new Map(record.cells.map((cell) => [cell.id, cell]));
     for (const section of record.sections) {
       const baseline = cells.get(section.baseline ?? '') ?? null;
       for (const cell of section.cells.flatMap((id) => cells.get(id) ?? []))
-        yield withLastValue(cellLine(figuresOf(cell, baseline, resamplingOf(record)), { section }, record), name);
+        yield withValues(cellLine(figuresOf(cell, baseline, resamplingOf(record)), { section }, record), source);
     }
   }
 }
 
-function withLastValue(line: string, value: string): string {
-  return `${line.slice(0, -1)},${csvLine([value])}`;
+/** Appends values to a CSV line. */
+export function withValues(line: string, values: readonly CsvValue[]): string {
+  return `${line.slice(0, -1)},${csvLine(values)}`;
 }
 
 const TRIAL_COLUMNS = [

@@ -1,7 +1,7 @@
 /** Runs of a user's scenarios as comparisons take them: a case for each function, and no empty control. */
 
 import { isControl } from '../results/caveats/ranking-rule.ts';
-import type { AnyRun, Cell, LabResult } from '../results/format/schema.ts';
+import type { Cell, LabResult } from '../results/format/schema.ts';
 import {
   type FunctionGroup,
   type FunctionView,
@@ -14,13 +14,13 @@ import type { Side } from './read-sides.ts';
 /** Files before 1.10 do not say which thread ran which function. */
 const UNKNOWN_FUNCTION = [{ name: '', index: 0 }];
 
-export function withFunctionCases<Run extends AnyRun>(sides: readonly Side<Run>[]): Side<Run>[] {
+export function withFunctionCases(sides: readonly Side[]): Side[] {
   const split = functionSplitter(sides.flatMap(({ runs }) => runs.map(({ record }) => record)));
   return sides.map((side) => ({ ...side, runs: side.runs.map((run) => ({ ...run, record: split(run.record) })) }));
 }
 
 /** Returns a function that splits each of these runs alike. An older file takes a row's functions from a newer one. */
-export function functionSplitter(records: readonly AnyRun[]): <Run extends AnyRun>(record: Run) => Run {
+export function functionSplitter(records: readonly LabResult[]): (record: LabResult) => LabResult {
   const described = records.flatMap(({ cells }) => cells.filter(({ functions }) => functions));
   const known = new Map(described.map(({ subject, functions }) => [subject, functions]));
   const groups = groupsIn(records);

@@ -8,7 +8,6 @@ import { speedVerdict } from './headline.ts';
 import type { MachineValues } from './lab-tables/joined-table.ts';
 import type { MachineCurves } from './lab-tables/machine-curves.ts';
 import { citedKeyRows, verdictSentences } from './machine-verdict.ts';
-import type { OtherAnswer } from './other-answers.ts';
 import type { Side } from './read-sides.ts';
 import type { KeyRow, LabComparison } from './schema.ts';
 import { speedAnswer } from './speed-answer.ts';
@@ -27,8 +26,6 @@ export interface ComparedLab {
   /** Its first table on each side, if the lab shades it. */
   readonly shaded: readonly (MachineValues | undefined)[];
   readonly findings: readonly ComparedFinding[];
-  /** The verdicts that change if a virtual machine's CPUs are at their other distance. */
-  readonly otherAnswers: readonly OtherAnswer[];
   /** A sentence for each machine on which an algorithm failed. */
   readonly failures: readonly string[];
   /** Its findings then compare the machines at unequal thread counts, or at a small one. */

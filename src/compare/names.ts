@@ -1,6 +1,5 @@
 /** The one name that a machine or a version has on the screen, on the page and in every file. */
 
-import type { AnyRun } from '../results/format/schema.ts';
 import { SUITE_FOLDER } from '../results/format/suite-result.ts';
 import { cpuName, machineName } from './machines.ts';
 import type { Side } from './read-sides.ts';
@@ -18,7 +17,7 @@ interface Origin {
 }
 
 /** Returns a distinct name for each side. Runs of one machine are named by their labels only if each side has its own. */
-export function sideTitles(sides: readonly Side<AnyRun>[], isOneMachine: boolean): string[] {
+export function sideTitles(sides: readonly Side[], isOneMachine: boolean): string[] {
   if (sides.every(({ givenName }) => givenName !== undefined)) return sides.map(({ givenName }) => String(givenName));
   const machines = sides.map(({ runs }) => {
     const { machine } = runs[0].record;
@@ -34,7 +33,7 @@ export function sideTitles(sides: readonly Side<AnyRun>[], isOneMachine: boolean
 }
 
 /** Returns whether a side's name does not tell it from another side, which has the same CPU or is of the same machine. */
-export function haveUnclearNames(sides: readonly Side<AnyRun>[], titles: readonly string[]): boolean {
+export function haveUnclearNames(sides: readonly Side[], titles: readonly string[]): boolean {
   const cpus = sides.map(({ runs }) => cpuName(runs[0].record.machine));
   return sides.some(({ givenName }, at) => {
     const name = titles[at].replace(/ \d+$/, '');

@@ -8,33 +8,33 @@ import { shareable } from '../report/page/shareable.ts';
 import { NATIVE_SCHEMA_NAME } from '../results/format/native-result.ts';
 import { readResults } from '../results/format/read-result.ts';
 import { InvalidResult, readResultFile, resultText } from '../results/format/result-file.ts';
-import type { AnyRun, LabResult, StoredRun } from '../results/format/schema.ts';
+import type { LabResult } from '../results/format/schema.ts';
 import { byStart } from './by-start.ts';
 import { handedIn } from './collect/handed-in.ts';
 import { readRun } from './collect/read-run.ts';
 import { hostKey } from './machines.ts';
 
-export interface LoadedRun<Run extends AnyRun = LabResult> {
+export interface LoadedRun {
   readonly path: string;
   /** Of the file's bytes, in hexadecimal. */
   readonly sha256: string;
-  readonly record: Run;
+  readonly record: LabResult;
 }
 
 /** Runs of one machine that were named together. */
-export interface Side<Run extends AnyRun = LabResult> {
+export interface Side {
   /** What the user typed. */
   readonly from: string;
   /** From `--names`. */
   readonly givenName?: string;
   /** Oldest first. */
-  readonly runs: readonly LoadedRun<Run>[];
+  readonly runs: readonly LoadedRun[];
+  /** A comparison leaves these out, because the distance between their CPUs is further from the other machines'. */
+  readonly runsAtOtherDistance?: readonly LoadedRun[];
 }
 
-export type StoredSide = Side<StoredRun>;
-
 export interface SidesRead {
-  readonly sides: readonly StoredSide[];
+  readonly sides: readonly Side[];
   /** One sentence for each file in a folder that is or may be a result, but was left out. */
   readonly problems: readonly string[];
 }
@@ -50,7 +50,7 @@ export async function readSides(
   identify: (machine: LabResult['machine']) => string = hostKey,
 ): Promise<SidesRead> {
   const problems: string[] = [];
-  const sides: StoredSide[] = [];
+  const sides: Side[] = [];
   for (const [from, path] of named) {
     const all = await readRuns(path, from, problems);
     const runs = distinct(all, problems);
@@ -66,8 +66,8 @@ export function splitByLabel({ from, runs }: Side): Side[] {
   return [...Map.groupBy(runs, ({ record }) => record.machine.label).values()].map((own) => ({ from, runs: own }));
 }
 
-async function readRuns(path: string, typed: string, problems: string[]): Promise<LoadedRun<StoredRun>[]> {
-  const runs: LoadedRun<StoredRun>[] = [];
+async function readRuns(path: string, typed: string, problems: string[]): Promise<LoadedRun[]> {
+  const runs: LoadedRun[] = [];
   const skipped: string[] = [];
   for await (const file of handedIn(path)) {
     if (file.path === path) return readNamed(path, typed);
@@ -102,7 +102,7 @@ function whySkipped(path: string, content: Buffer): string[] {
 }
 
 /** Copies of a run count once. */
-function distinct(all: readonly LoadedRun<StoredRun>[], problems: string[]): LoadedRun<StoredRun>[] {
+function distinct(all: readonly LoadedRun[], problems: string[]): LoadedRun[] {
   return [...Map.groupBy(all, ({ record }) => record.runId).values()].map((copies) => {
     const kept = copies[copies.length - 1];
     for (const { path, record } of copies)
@@ -117,7 +117,7 @@ function distinct(all: readonly LoadedRun<StoredRun>[], problems: string[]): Loa
  *
  * @throws InvalidResult that begins with what was typed.
  */
-export function readNamed(path: string, typed: string): LoadedRun<StoredRun>[] {
+export function readNamed(path: string, typed: string): LoadedRun[] {
   try {
     const bytes = readResultFile(path);
     return loaded(path, bytes, readResults(bytes).runs);
@@ -127,7 +127,7 @@ export function readNamed(path: string, typed: string): LoadedRun<StoredRun>[] {
   }
 }
 
-function loaded(path: string, bytes: Buffer, records: readonly StoredRun[]): LoadedRun<StoredRun>[] {
+function loaded(path: string, bytes: Buffer, records: readonly LabResult[]): LoadedRun[] {
   const sha256 = createHash('sha256').update(bytes).digest('hex');
   return records.map((record) => ({ path, sha256, record: shareable(record) })); // older files have whole errors
 }

@@ -3,16 +3,15 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { PROJECT } from '../io/paths.mjs';
-import type { AnyRun } from '../results/format/schema.ts';
 import { SUITE_FOLDER } from '../results/format/suite-result.ts';
 import { byStart } from './by-start.ts';
-import { readNamed, type Side, type StoredSide } from './read-sides.ts';
+import { readNamed, type Side } from './read-sides.ts';
 
 const GALLERY = join(PROJECT, 'reports/gallery');
 /** A lab's file, or a further run in the folder of its name. */
 const RESULT_FILE = /^([^/\\]+?)(?:[/\\].+)?\.json(?:\.gz)?$/;
 
-export function isReference({ runs }: Side<AnyRun>): boolean {
+export function isReference({ runs }: Side): boolean {
   return runs.every(({ path }) => path.startsWith(GALLERY + sep));
 }
 
@@ -31,7 +30,7 @@ export function referenceSide(
   name: string,
   labs: ReadonlySet<string>,
   quickLabs: ReadonlySet<string> = labs,
-): StoredSide | null {
+): Side | null {
   const paths = readdirSync(join(GALLERY, name), { recursive: true, encoding: 'utf8' });
   const files = Map.groupBy(paths, (path) => RESULT_FILE.exec(path)?.[1]);
   const read = (stem: string) =>

@@ -43,7 +43,7 @@ export function tieCountText(workload: BestStrategy): string {
 }
 
 /** `futex on laptop, but mcs on server` */
-export function winnersText({ sides }: BestStrategy, titles: readonly string[]): string {
+function winnersText({ sides }: BestStrategy, titles: readonly string[]): string {
   const byWinner = [...Map.groupBy(sides.keys(), (side) => sides[side]?.fastest.name)];
   const clauses = byWinner.flatMap(([name, own]) => (name ? `${name} on ${machinesText(own, titles)}` : []));
   return [clauses.slice(0, -1).join(', '), clauses.at(-1)].filter(Boolean).join(', but ');

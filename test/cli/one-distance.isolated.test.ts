@@ -31,7 +31,7 @@ import { solvedStub } from '../../src/course/stub.ts';
 import { Workspace } from '../../src/course/workspace.ts';
 import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { measureLab } from '../../src/lab/measure/measure.ts';
-import type { AnyRun } from '../../src/results/format/schema.ts';
+import type { RunFields } from '../../src/results/format/schema.ts';
 import { withAllTrials } from '../../src/results/values/trials-at-distance.ts';
 import { profileFrom } from '../../src/simulate/profile-from.ts';
 import { simulateTraffic } from '../../src/simulate/traffic/traffic.ts';
@@ -66,7 +66,7 @@ const TIMES_NS: Record<string, [near: number, far: number]> = {
 };
 
 /** Returns a run as it is stored. Its CPUs are near in the first blocks, and far in the others. */
-async function storedRun(words: string[], nearBlocks: number, timesNs = TIMES_NS): Promise<AnyRun> {
+async function storedRun(words: string[], nearBlocks: number, timesNs = TIMES_NS): Promise<RunFields> {
   const planned = await plannedFor(words, { coresPerL3: 2 });
   const nsIn = (name: string, block: number) => timesNs[name][block < nearBlocks ? 0 : 1];
   const run = concludedFrom(planned, (name) => ({ ns: 1, noise: (block) => nsIn(name, block) }));
@@ -162,9 +162,9 @@ test.for([
 });
 
 /** Other programs take half of every case's time. */
-function onBusyMachine(run: AnyRun): AnyRun {
+function onBusyMachine(run: RunFields): RunFields {
   const cells = run.cells.map((cell) => ({ ...cell, lostShare: 0.5 }));
-  return { ...run, cells, environment: { ...run.environment, otherLoadPct: 50 } } as AnyRun;
+  return { ...run, cells, environment: { ...run.environment, otherLoadPct: 50 } } as RunFields;
 }
 
 test('calibrate --profile writes no profile of a busy machine', async ({ skip }) => {

@@ -12,7 +12,7 @@ import { collect } from '../../src/compare/collect/collect.ts';
 import { renderCollection } from '../../src/compare/collect/page.ts';
 import { shareable } from '../../src/report/page/shareable.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
-import { type AnyRun, SCHEMA_VERSION } from '../../src/results/format/schema.ts';
+import { type RunFields, SCHEMA_VERSION } from '../../src/results/format/schema.ts';
 import { sampleRecord } from '../results/sample.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 
@@ -20,7 +20,7 @@ const ERROR = "postgres://ann:hunter2@db.invalid rejects '/srv/ann/rows.csv'.";
 const PUBLIC_ERROR = 'DriverError [28P01] (rows.mjs:3)';
 const PRIVATE = /hunter2|\/srv\/ann/;
 
-function failedRun(): AnyRun {
+function failedRun(): RunFields {
   const record = sampleRecord();
   const [first, ...others] = record.cells;
   return {

@@ -1,6 +1,5 @@
 /** Runs of several machines, made from the sample without its long sections. */
 import { Collection } from '../../src/compare/collect/collection.ts';
-import type { Origin } from '../../src/compare/collect/origin.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { sampleRecord } from '../results/sample.ts';
 
@@ -22,13 +21,15 @@ export function runOf(name: string, changes: Partial<LabResult> = {}): LabResult
   };
 }
 
-export function collectionOf(
-  runs: readonly LabResult[],
-  originOf: (run: LabResult) => Partial<Origin> = () => ({}),
-): Collection {
+export function collectionOf(runs: readonly LabResult[]): Collection {
   const collection = new Collection();
   for (const run of runs)
-    collection.add(run, { path: run.runId, file: `${run.runId}.json`, student: null, ...originOf(run) });
+    collection.add(run, {
+      path: run.runId,
+      file: `${run.runId}.json`,
+      student: run.machine.label ?? 'anna',
+      isLoose: true,
+    });
   collection.nameMachines();
   return collection;
 }

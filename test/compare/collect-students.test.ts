@@ -3,12 +3,14 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { type Collected, collect } from '../../src/compare/collect/collect.ts';
 import { renderCollection } from '../../src/compare/collect/page.ts';
+import { timesTable } from '../../src/compare/collect/times-table.ts';
+import { summaryNotes } from '../../src/compare/collect/words.ts';
+import { SCENARIO_LAB } from '../../src/results/values/function-views.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { runOf } from './class.ts';
 import { zipFile } from './zip-file.ts';
 
 const SAMPLE = runOf('server');
-const ID = '01MAJB9PC5R88FAPJ8KXDH037';
 
 /** All runs are from one machine, and have the same label. */
 function runFile(runId: string, name = SAMPLE.lab.name): Buffer {
@@ -19,6 +21,13 @@ function unlabelledRunFile(digit: string, model: string, family = 6): Buffer {
   const cpu = { ...SAMPLE.machine.cpu, model, family };
   const machine = { ...SAMPLE.machine, label: null, id: digit.repeat(12), cpu, profile: `${model} ${family}` };
   return Buffer.from(JSON.stringify({ ...SAMPLE, runId: `run-${digit}`, machine }));
+}
+
+function cellsTaking(ns: number) {
+  return SAMPLE.cells.map((cell) => ({
+    ...cell,
+    trials: cell.trials.map((trial) => ({ ...trial, ops: 1e6, durationNs: 1e6 * ns })),
+  }));
 }
 
 function folderWith(files: Readonly<Record<string, Buffer | string>>): string {
@@ -34,8 +43,18 @@ function runsAt(paths: readonly string[]): [string, Buffer][] {
   return paths.map((path, at) => [path, runFile(`run-${at}`)]);
 }
 
+function collectIn(folder: string, ...named: string[]): Promise<Collected> {
+  const paths = named.map((name) => join(folder, name));
+  return collect(paths, new AbortController().signal, () => {});
+}
+
 function collectFolder(folder: string, out?: string): Promise<Collected> {
   return collect([folder], new AbortController().signal, () => {}, out);
+}
+
+/** `anna 2`: each row's student and its number of runs. */
+function rowsIn({ summary }: Collected): string {
+  return summary.machines.map(({ student, runIds }) => `${student} ${runIds.size}`).join(', ');
 }
 
 function namesIn({ summary }: Collected): string[] {
@@ -43,110 +62,133 @@ function namesIn({ summary }: Collected): string[] {
 }
 
 test.each([
-  ['a folder each', [`anna/${ID}1.json`, `anna/ringbuf/${ID}2.json`, `ben/${ID}0.json`]],
-  ['a file each', ['anna.json', 'ben.json']],
-  ['a file each, by lab', ['ringbuf/anna.json', 'ringbuf/ben.json']],
-  ['a checkout each', [`class/anna/crosscore/reports/ringbuf/${ID}0.json`, `class/ben/reports/ringbuf/${ID}1.json`]],
-  ['folders within one called reports', [`reports/anna/${ID}0.json`, `reports/ben/${ID}1.json`]],
-  ['Moodle', ['anna_1_assignsubmission_file/run.json', 'ben_2_assignsubmission_file/run.json']],
-])('students on one server stay apart: %s', async (_, paths) => {
-  const runs = runsAt(paths);
-  for (const files of [Object.fromEntries(runs), { 'download.zip': zipFile(runs) }]) {
-    const collected = await collectFolder(folderWith({ ...files, 'notes.txt': 'Due on Monday.' }));
-    expect(namesIn(collected)).toEqual(['anna (server)', 'ben (server)']);
-    expect(collected.missing).toEqual([]);
+  ['a folder each', 'anna/a anna/locks/b ben/a', 'anna 2, ben 1'],
+  ['files, folders and checkouts', 'anna ben/run cem/crosscore/reports/ringbuf/run', 'anna 1, ben 1, cem 1'],
+  ['names of their own', 'anna/run anna/run_(1) ben/run cem/final', 'anna 2, ben 1, cem 1'],
+  ['a single student', 'anna/first anna/second', 'anna 2'],
+  ['a folder of several students counts as one', 'anna/run late/eva/run late/finn/run', 'anna 1, late 2'],
+  ['Moodle', 'anna_1_assignsubmission_file/run Default_assignsubmission_file/run', 'anna 1, Default 1'],
+  ['namesakes in Moodle', 'ben_11_assignsubmission_file/a ben_12_assignsubmission_file/a', 'ben 11 1, ben 12 1'],
+  ['Canvas', 'a_b_471_801_x a_b_471_802_y c_d_late_472_803_x', 'a_b 2, c_d 1'],
+  ['anonymous Canvas', 'LATE_anon_aB3x9_7_run anon_Zk2p0_8_a anon_Zk2p0_9_b', 'anon_aB3x9 1, anon_Zk2p0 2'],
+  [
+    'Gradescope',
+    'assignment_7_export/submission_1/a assignment_7_export/submission_2/a',
+    'submission_1 1, submission_2 1',
+  ],
+  ['names that only look like Canvas’s', 'anna/run_2026_120_x CS_240_001_ben/run', 'anna 1, CS_240_001_ben 1'],
+])('each entry of a folder or archive is one student, also on one server: %s', async (_, layout, rows) => {
+  const runs = runsAt(layout.split(' ').map((path) => `${path}.json`));
+  const inFolder = runs.map(([path, content]): [string, Buffer] => [`CS_240_001_Lab1/${path}`, content]);
+  const folder = folderWith({
+    ...Object.fromEntries(inFolder),
+    'CS_240_001_Lab1/notes.txt': 'Due on Monday.',
+    'CS_240_001_Lab1.zip': zipFile(inFolder),
+    'download.zip': zipFile(runs),
+  });
+  for (const named of ['CS_240_001_Lab1', 'CS_240_001_Lab1.zip', 'download.zip']) {
+    const collected = await collectIn(folder, named);
+    expect([rowsIn(collected), collected.missing]).toEqual([rows, []]);
   }
 });
 
-test('the students of several groups stay apart', async () => {
-  const runs = runsAt(['mon/anna/run.json', 'mon/ben/run.json', 'tue/anna/run.json', 'tue/cem/run.json']);
-  const collected = await collectFolder(folderWith({ ...Object.fromEntries(runs), 'tue/dan/screen.png': 'x' }));
-  expect(namesIn(collected)).toEqual(['mon/anna', 'mon/ben', 'tue/anna', 'tue/cem'].map((name) => `${name} (server)`));
-  expect(collected.missing.map(({ who }) => who)).toEqual(['tue/dan']);
+test.each([
+  ['folders', '1/anna/a 1/ben/a 2/anna/a 2/cem', 'anna 2, ben 1, cem 1'],
+  ['spellings of an accent', '1/Zo\u00eb/a 2/Zoe\u0308/a', 'Zo\u00eb 2'],
+  [
+    'Moodle’s downloads, whose numbers differ',
+    '1/ben_1_assignsubmission_file/a 2/ben_3_assignsubmission_file/a',
+    'ben 2',
+  ],
+  ['Canvas’s namesakes', '1/li_471_801_a 1/li_472_802_a 2/li_472_803_a', 'li 471 1, li 472 2'],
+])('several folders are joined by name: %s', async (_, layout, rows) => {
+  const folder = folderWith(Object.fromEntries(runsAt(layout.split(' ').map((path) => `${path}.json`))));
+  expect(rowsIn(await collectIn(folder, '1', '2'))).toBe(rows);
+});
+
+test('files that are named themselves are a student each', async () => {
+  const paths = ['anna/run.json', 'ben/run.json'];
+  expect(rowsIn(await collectIn(folderWith(Object.fromEntries(runsAt(paths))), ...paths))).toBe(
+    'anna/run 1, ben/run 1',
+  );
+});
+
+test('a file that is named after its run takes the name of its label, if it has one', async () => {
+  const files = {
+    'id1.json': runFile('id1'),
+    'id2 (1).json': runFile('id2'),
+    'run-3.json': unlabelledRunFile('3', 'Xeon'),
+  };
+  expect(rowsIn(await collectFolder(folderWith(files)))).toBe('run-3 1, server 2');
+});
+
+test('a folder around the class is named as the only student', async () => {
+  const folder = folderWith(Object.fromEntries(runsAt(['class/anna.json', 'class/ben.json'])));
+  const notesOf = ({ summary, collection }: Collected) => summaryNotes(summary, collection).join();
+  expect(notesOf(await collectFolder(folder))).toContain('one student, class.');
+  expect(notesOf(await collectIn(folder, 'class'))).not.toContain('one student');
+});
+
+test('runs with different labels are never averaged, and a row says how many runs it has', async () => {
+  const labelled = (runId: string, label: string | null) =>
+    JSON.stringify({ ...SAMPLE, runId, machine: { ...SAMPLE.machine, label } });
+  const files = [null, null, 'tuned'].map((label, at) => [`anna/${at}.json`, labelled(`${at}`, label)]);
+  const { summary } = await collectFolder(folderWith(Object.fromEntries(files)));
+  const { heads, rows } = timesTable(summary.groups[0], summary.machines);
+  expect(rows.map(({ name, values }) => [name, values[heads.indexOf('runs')]])).toEqual([
+    ['anna', '2'],
+    ['anna (tuned)', '1'],
+  ]);
 });
 
 test.each([
-  ['a late group beside single students', 'anna/ID ben/ID late/eva/ID late/finn/ID', 'anna ben late/eva late/finn'],
-  ['a group of one', 'fri/finn/run mon/anna/run mon/ben/run', 'fri/finn mon/anna mon/ben'],
-  ['a group of one file', 'anna ben late/eva', 'anna ben late/eva'],
-  ['a folder for each lab', 'anna/1/ID anna/2/ID:locks ben/1/ID ben/2/ID:locks', 'anna ben'],
-  ['files with names of their own', 'anna/mine ben/final ben/more:locks', 'anna/mine ben'],
-  ['one late file beside folders', 'anna/ID ben/ID late/eva', 'anna ben late/eva'],
-  ['a group of one namesake', 'a/anna/ID a/ben/ID b/anna/ID', 'a/anna a/ben b/anna'],
-  ['a folder for each assignment', '1/anna/ID 1/ben/ID 2/anna/ID:locks 2/ben/ID:locks', 'anna ben'],
-  ['further labs, handed in late', 'anna/ID ben/ID late/anna/ID:locks late/cem/ID:locks', 'anna ben late/cem'],
   [
-    'namesakes with one lab in common',
-    'a/anna/ID a/ben/ID b/anna/ID b/anna/ID:locks b/cem/ID',
-    'a/anna a/ben b/anna b/cem',
+    'titles',
+    { heading: { title: 'Sorting' }, title: 'Sorting' },
+    { heading: { title: 'Counting' }, title: 'Counting' },
   ],
-  [
-    'two downloads from Moodle, whose numbers differ between assignments',
-    '1/anna_1_assignsubmission_file/ID 1/ben_2_assignsubmission_file/ID 2/anna_3_assignsubmission_file/ID:locks',
-    'anna ben',
-  ],
-  [
-    'Moodle’s default group',
-    'Default_assignsubmission_file/a Default_assignsubmission_file/b Team_1_assignsubmission_file/a',
-    'Default Team',
-  ],
-  ['Canvas with underscores', 'a_b_471_801_x a_b_471_802_y c_d_late_472_803_x', 'a_b c_d'],
-  [
-    'files with the time in their names, as if from Canvas',
-    'anna/run_20260105_120000_x ben/run_20260105_130000_x',
-    'anna/run ben/run',
-  ],
-  ['the same subfolder everywhere', 'anna/results/ID ben/results/ID', 'anna ben'],
-  ['groups within a year', '2026/mon/anna/ID 2026/mon/ben/ID 2026/tue/cem/ID', 'mon/anna mon/ben tue/cem'],
-  ['two runs of one lab under two names', 'anna/first anna/second ben/ID', 'anna/first anna/second ben'],
-  ['a group within a further folder', 'anna/ID late/x/eva/ID late/x/finn/ID', 'anna late/x/eva late/x/finn'],
-  ['a late student beside Moodle', 'anna_1_assignsubmission_file/run eva/run', 'anna eva'],
-  ['anonymous Canvas', 'LATE_anon_aB3x9_7_run anon_Zk2p0_8_a anon_Zk2p0_9_b', 'anon_aB3x9 anon_Zk2p0'],
-])('each student is found once: %s', async (_, layout, students) => {
-  const files = layout.split(' ').map((run, at) => {
-    const [path, lab] = run.split(':');
-    return [`${path.replace('ID', ID + at)}.json`, runFile(`run-${at}`, lab)];
-  });
-  const collected = await collectFolder(folderWith(Object.fromEntries(files)));
-  expect(namesIn(collected)).toEqual(students.split(' ').map((name) => `${name} (server)`));
-  expect(collected.missing).toEqual([]);
-});
-
-test('namesakes in Moodle get their numbers', async () => {
-  const runs = runsAt(['ben_11_assignsubmission_file/run.json', 'ben_12_assignsubmission_file/run.json']);
-  expect(namesIn(await collectFolder(folderWith(Object.fromEntries(runs))))).toEqual([
-    'ben (server) 11',
-    'ben (server) 12',
-  ]);
-});
-
-test('a later assignment may contain a copy of an earlier run', async () => {
-  const files = ['anna', 'ben'].flatMap((name) => [
-    [`1/${name}/ringbuf.json`, runFile(`${name}-1`)],
-    [`2/${name}/ringbuf.json`, runFile(`${name}-1`)],
-    [`2/${name}/locks.json`, runFile(`${name}-2`, 'locks')],
-  ]);
-  const collected = await collectFolder(folderWith(Object.fromEntries(files)));
-  expect([namesIn(collected), collected.missing]).toEqual([['anna (server)', 'ben (server)'], []]);
-});
-
-test('namesakes with different labs stay apart on different machines, and within one download', async () => {
-  const inGroups = { 'a/anna.json': unlabelledRunFile('1', 'Xeon'), 'a/ben.json': unlabelledRunFile('2', 'Xeon') };
-  const others = { 'b/anna.json': runFile('c', 'locks'), 'b/cem.json': runFile('d', 'locks') };
-  const groups = await collectFolder(folderWith({ ...inGroups, ...others }));
-  expect(namesIn(groups)).toEqual(['a/anna', 'a/ben', 'b/anna (server)', 'b/cem (server)']);
-  const downloads = {
-    '1/ben_11_assignsubmission_file/run.json': runFile('a'),
-    '1/ben_12_assignsubmission_file/run.json': runFile('b', 'locks'),
-    '2/ben_13_assignsubmission_file/run.json': runFile('c', 'counters'),
+  ['names of their files', { title: 'sorting' }, { title: 'counting' }],
+])('labs of scenarios are told apart by the %s', async (_, first, second) => {
+  const run = (runId: string, identity: object, ns: number) =>
+    JSON.stringify({
+      ...SAMPLE,
+      runId,
+      cells: cellsTaking(ns),
+      lab: { ...SAMPLE.lab, name: SCENARIO_LAB, ...identity },
+    });
+  const files = {
+    'anna/a.json': run('a1', first, 900),
+    'anna/b.json': run('a2', second, 10),
+    'ben/b.json': run('b2', second, 20),
+    'cem/a.json': run('c1', first, 800),
   };
-  expect(namesIn(await collectFolder(folderWith(downloads)))).toHaveLength(3);
+  const { summary } = await collectFolder(folderWith(files));
+  const columns = summary.groups.flatMap((group) => group.columns);
+  const timesIn = ({ times }: (typeof columns)[number]) =>
+    [...times].map(([{ student }, ns]) => `${student} ${Math.round(ns)}`);
+  expect(new Set(columns.map((column) => `${column.lab}: ${timesIn(column)}`))).toEqual(
+    new Set([`${first.title}: anna 900,cem 800`, `${second.title}: anna 10,ben 20`]),
+  );
+});
+
+test.each([
+  [[1, 1.2, 8], ['s2']],
+  [[1, 0.9, 1.3, 8], ['s3']],
+  [[1, 1.3, 1.9], []],
+  [[1, 8], []],
+])('among machines of a kind with the times %j, the outliers are %j', async (factors, outliers) => {
+  const files = factors.map((factor, at) => [
+    `s${at}.json`,
+    JSON.stringify(runOf(`s${at}`, { cells: cellsTaking(100 * factor) })),
+  ]);
+  const collected = await collectFolder(folderWith(Object.fromEntries(files)));
+  expect(collected.outliers.map(({ machine }) => machine.name)).toEqual(outliers);
 });
 
 test('a copy of a run does not split a student', async () => {
   const files = {
     'anna/copy.json': runFile('a'),
-    [`anna/ringbuf/${ID}0.json`]: runFile('a'),
+    'anna/ringbuf/run.json': runFile('a'),
     'ben.json': runFile('b'),
   };
   const collected = await collectFolder(folderWith(files));
@@ -176,19 +218,12 @@ test.each([{}, { 'out/collection.html': '<p>', 'out/collection.csv': 'run' }])(
   },
 );
 
-test('a student whose file is a copy is listed', async () => {
-  const files = { 'anna.zip': zipFile(runsAt([`${ID}0.json`])), 'ben.json': runFile('b'), 'cem.json': runFile('b') };
+test('a run that two students hand in is flagged for both', async () => {
+  const files = { 'anna.zip': zipFile(runsAt(['run.json'])), 'ben.json': runFile('b'), 'cem.json': runFile('b') };
   const collected = await collectFolder(folderWith(files));
-  expect(namesIn(collected)).toEqual(['anna (server)', 'ben (server)']);
-  expect(collected.missing).toEqual([{ who: 'cem', reasons: ['cem.json: The same run as ben.json.'] }]);
-});
-
-test.each(['', 'reports', 'reports/ringbuf'])("one person's reports are not a class: collect ./%s", async (path) => {
-  const paths = [`ringbuf/${ID}0.json`, `ringbuf/${ID}1.json`, 'before.json', `tuned/ringbuf/${ID}2.json`];
-  const runs = runsAt(paths.map((inside) => `reports/${inside}`));
-  const folder = folderWith({ ...Object.fromEntries(runs), 'reports/compare/slide.png': 'x' });
-  const collected = await collectFolder(join(folder, path));
-  expect([namesIn(collected), collected.missing]).toEqual([['server'], []]);
+  expect(collected.summary.machines.map(({ marks }) => marks.has('shared run'))).toEqual([false, true, true]);
+  expect(renderCollection(collected)).toContain('ben (ben.json) and cem (cem.json) handed in the same run.');
+  expect(collected.missing).toEqual([]);
 });
 
 test('an interrupted collection has no result', async () => {

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { chartsOf } from '../../src/compare/collect/charts.ts';
 import { summaryOf } from '../../src/compare/collect/summary.ts';
 import { timeText } from '../../src/compare/collect/times-table.ts';
@@ -39,36 +39,6 @@ test('a large machine does not lose for having more threads that contend', () =>
     ['large', '20.0 ns'],
     ['small', '60.0 ns'],
   ]);
-});
-
-describe.each(['an id', null])('with %s as the id, a run without a label', (id) => {
-  /** Each run is a folder and a label. */
-  function machinesOf(...planned: [folder: string, label: string | null][]): string[] {
-    const runs = planned.map(([, label]) => {
-      const run = runOn({ cpus: 2, contended: [2] });
-      return { ...run, machine: { ...run.machine, id, label } };
-    });
-    const fileOf = (run: LabResult) => `${planned[runs.indexOf(run)][0]}/reports/${run.lab.name}.json`;
-    const { machines, kinds, comparisons } = collectionOf(runs, (run) => ({ file: fileOf(run) }));
-    const all = new Set(machines.values());
-    const [{ medians }] = comparisons.values();
-    for (const { figures } of medians.values()) {
-      expect(new Set(figures.keys())).toEqual(all);
-      expect([...figures.values()].flat()).toHaveLength(runs.length);
-    }
-    expect([...kinds.values()].map((kind) => kind.machines)).toEqual([all]);
-    return [...all].map(({ name, timings }) => `${name} ${timings.rankable()[0].runs.size}`).sort();
-  }
-
-  test('belongs to the labelled machine of the same person, in any order', () => {
-    expect(machinesOf(['anna', null], ['anna', 'tiny'])).toEqual(['tiny 2']);
-    expect(machinesOf(['anna', 'tiny'], ['ben', null], ['anna', null], ['ben', 'big'])).toEqual(['big 2', 'tiny 2']);
-  });
-
-  test('stays apart from two labels, and from the label of someone else', () => {
-    expect(machinesOf(['anna', 'one'], ['anna', null], ['anna', 'two'])).toEqual(['anna 1', 'one 1', 'two 1']);
-    expect(machinesOf(['anna', null], ['ben', 'big'])).toEqual(['anna 1', 'big 1']);
-  });
 });
 
 test('a partial run has a missing value and a busy one a mark, in any order of the files', () => {

@@ -3,8 +3,8 @@ import { join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { type Collected, collect } from '../../src/compare/collect/collect.ts';
-import { commonRoot, originOf } from '../../src/compare/collect/origin.ts';
 import { renderCollection } from '../../src/compare/collect/page.ts';
+import { commonRoot, partsBelow } from '../../src/compare/collect/paths.ts';
 import { outlierText } from '../../src/compare/collect/words.ts';
 import { CELL_HEADER, cellLine } from '../../src/results/format/csv.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
@@ -19,14 +19,21 @@ import { zipFile } from './zip-file.ts';
 
 const bytes = (record: LabResult) => Buffer.from(JSON.stringify(record));
 
-async function collectFiles(files: Readonly<Record<string, string | Buffer>>): Promise<Collected & { csv: string }> {
+async function collectFiles(
+  files: Readonly<Record<string, string | Buffer>>,
+  named = ['.'],
+): Promise<Collected & { csv: string }> {
   const folder = temporaryFolder();
   for (const [name, content] of Object.entries(files)) {
     mkdirSync(join(folder, name, '..'), { recursive: true });
     writeFileSync(join(folder, name), content);
   }
   const parts: string[] = [];
-  const collected = await collect([folder], new AbortController().signal, (part) => parts.push(part));
+  const collected = await collect(
+    named.map((name) => join(folder, name)),
+    new AbortController().signal,
+    (part) => parts.push(part),
+  );
   const problems = collected.problems.map(({ path, message }) => ({ path: path.slice(folder.length + 1), message }));
   return { ...collected, problems, csv: parts.join('') };
 }
@@ -39,13 +46,15 @@ test('what a course platform packs: zip files in each other, other encodings, na
     ['Anna_42_file_/run.json.gz', gzipSync(bytes(runOf('anna')))],
     ['Ben_43_file_/../run.json.txt', Buffer.from(`\ufeff${JSON.stringify(runOf('ben'))}`, 'utf16le')],
     ['__MACOSX/._run.json', Buffer.from('resource fork')],
+    ['.DS_Store', Buffer.from('x')],
+    ['node_modules/a.json', Buffer.from('{')],
     ['Eve/reports.zip', zipFile([['reports\\ringbuf\\run.json', bytes(runOf('eve'))]])],
     [latin, bytes(runOf('müller'))],
   ]);
-  const collected = await collectFiles({ 'submissions.zip': handedIn, '.DS_Store': 'x', 'node_modules/a.json': '{' });
-  expect(names(collected)).toEqual(['Anna_42_file_ (anna)', 'Ben_43_file_ (ben)', 'eve', 'müller']);
+  const collected = await collectFiles({ 'submissions.zip': handedIn }, ['submissions.zip']);
+  expect(names(collected)).toEqual(['Anna_42_file_ (anna)', 'Ben_43_file_ (ben)', 'Eve', 'Müller']);
   expect([collected.problems, collected.others]).toEqual([[], []]);
-  expect([...collected.collection.runs.values()].map(({ path }) => path).at(-1)).toMatch(/zip\/Müller\/run\.json$/);
+  expect([...collected.collection.runs.values()].map(([{ path }]) => path).at(-1)).toMatch(/zip\/Müller\/run\.json$/);
 });
 
 test('a file that cannot be used is a line, and the others count', async () => {
@@ -68,7 +77,7 @@ test('a file that cannot be used is a line, and the others count', async () => {
     'typo.json': '{\n  "schema": "lab-result",\n  "complete": yes\n}',
     'with-data.html': page.replace('run-x', 'run-good'),
   });
-  expect(names(collected)).toEqual(['good']);
+  expect(names(collected)).toEqual(['run (good)']);
   expect(collected.others).toHaveLength(2);
   expect(Object.fromEntries(collected.problems.map(({ path, message }) => [path, message]))).toEqual({
     'cut.json': expect.stringContaining('cut off'),
@@ -86,9 +95,9 @@ test('a file that cannot be used is a line, and the others count', async () => {
 test('a run counts once, and one with other figures under the same id is named', async () => {
   const run = runOf('a');
   const { collection, csv } = await collectFiles({
-    'a.json': bytes(run),
-    'b.json': JSON.stringify(run, null, 2),
-    'c.json': bytes(sped(run, 2)),
+    'anna/a.json': bytes(run),
+    'anna/b.json': JSON.stringify(run, null, 2),
+    'anna/c.json': bytes(sped(run, 2)),
     'd.json': bytes(runOf('d', { complete: false })),
   });
   expect(collection.runs.size).toBe(2);
@@ -103,8 +112,8 @@ test('the runs of one simulated machine are of one machine', async () => {
   const { machine } = runOf('');
   const simulated = { ...machine, id: null, label: null, topology: { ...machine.topology, source: 'synthetic' } };
   const collected = await collectFiles({
-    '01MAJB9PC5R88FAPJ8KXDH0375.json': bytes(runOf('a', { machine: simulated })),
-    '01MAJB9PC5R88FAPJ8KXDH0376.json': bytes(runOf('b', { machine: simulated })),
+    'laptop/a.json': bytes(runOf('a', { machine: simulated })),
+    'laptop/b.json': bytes(runOf('b', { machine: simulated })),
   });
   expect(renderCollection(collected)).toContain('<h1>1 machine, 2 runs of 1 lab</h1>');
 });
@@ -165,22 +174,24 @@ function unlabelled(run: string, id: string | null, changes: Partial<LabResult> 
 
 test('runs are named after the student in their path, and those who handed in nothing usable are listed', async () => {
   const anna = bytes(unlabelled('a', 'cloned'));
-  const collected = await collectFiles({
-    'moodle.zip': zipFile([
-      ['Anna Müller_11_assignsubmission_file/run.json', anna],
-      ['Anna Müller_11_assignsubmission_onlinetext/onlinetext.html', Buffer.from('<p>Done.</p>')],
-      ['Ben Ode_12_assignsubmission_file_run.json', bytes(unlabelled('b', 'cloned'))],
-      ['Ben Ode_13_assignsubmission_file/screen.png', Buffer.from('x')],
-      ['Cem Öz_14_assignsubmission_file/run.json', anna],
-    ]),
-    'doejane_LATE_501_9001_run-1.json': bytes(runOf('laptop')),
-    'roerick_502_9002_run.json': '',
-    'yuli_503_text.html': '<p>It did not run.</p>',
-  });
-  expect(names(collected)).toEqual(['Anna Müller', 'Ben Ode', 'doejane (laptop)']);
+  const collected = await collectFiles(
+    {
+      'moodle.zip': zipFile([
+        ['Anna Müller_11_assignsubmission_file/run.json', anna],
+        ['Anna Müller_11_assignsubmission_onlinetext/onlinetext.html', Buffer.from('<p>Done.</p>')],
+        ['Ben Ode_12_assignsubmission_file_run.json', bytes(unlabelled('b', 'cloned'))],
+        ['Ben Ode_13_assignsubmission_file/screen.png', Buffer.from('x')],
+        ['Cem Öz_14_assignsubmission_file/run.json', anna],
+      ]),
+      'canvas/doejane_LATE_501_9001_run-1.json': bytes(runOf('laptop')),
+      'canvas/roerick_502_9002_run.json': '',
+      'canvas/yuli_503_text.html': '<p>It did not run.</p>',
+    },
+    ['moodle.zip', 'canvas'],
+  );
+  expect(names(collected)).toEqual(['Anna Müller', 'Ben Ode 12', 'Cem Öz', 'doejane (laptop)']);
   expect(collected.missing).toEqual([
-    { who: 'Ben Ode', reasons: ['screen.png: Not a result file.'] },
-    { who: 'Cem Öz', reasons: [expect.stringMatching(/^run\.json: The same run as .*Anna Müller/)] },
+    { who: 'Ben Ode 13', reasons: ['screen.png: Not a result file.'] },
     { who: 'roerick', reasons: [expect.stringContaining('an empty file')] },
     { who: 'yuli', reasons: ['yuli_503_text.html: Not a result file.'] },
   ]);
@@ -191,13 +202,16 @@ test('runs are named after the student in their path, and those who handed in no
 test('without a platform, a folder is a person, whose runs are of one machine even without an id', async () => {
   const { lab } = runOf('');
   const suite = suiteOf([unlabelled('b1', null), unlabelled('b2', null, { lab: { ...lab, name: 'locks' } })]);
-  const collected = await collectFiles({
-    'class/anna/reports/ringbuf/01MAJB9PC5R88FAPJ8KXDH0375.json': bytes(unlabelled('a1', null)),
-    'class/anna/reports/ringbuf/01MAJB9PC5R88FAPJ8KXDH0376.json': bytes(unlabelled('a2', null)),
-    'class/ben.json': JSON.stringify({ ...suite, notMeasured: [{ lab: 'numa', reason: 'Interrupted.' }] }),
-    'class/eve/answers.pdf': 'x',
-    'class/grades.xlsx': 'x',
-  });
+  const collected = await collectFiles(
+    {
+      'class/anna/reports/ringbuf/01MAJB9PC5R88FAPJ8KXDH0375.json': bytes(unlabelled('a1', null)),
+      'class/anna/reports/ringbuf/01MAJB9PC5R88FAPJ8KXDH0376.json': bytes(unlabelled('a2', null)),
+      'class/ben.json': JSON.stringify({ ...suite, notMeasured: [{ lab: 'numa', reason: 'Interrupted.' }] }),
+      'class/eve/answers.pdf': 'x',
+      'class/grades.xlsx': 'x',
+    },
+    ['class'],
+  );
   expect(names(collected)).toEqual(['anna', 'ben']);
   expect([collected.collection.runs.size, collected.collection.unfinished.size]).toEqual([4, 1]);
   expect(collected.missing.map(({ who }) => who)).toEqual(['eve']);
@@ -228,7 +242,7 @@ test("the table has the values, ratios and intervals of each run's report", asyn
   const { csv } = await collectFiles({ 'a.json': bytes(run) });
   const [summary] = summarize(run);
   const expected = summary.rows.map(
-    (row) => `${cellLine(row, summary, run).trimEnd()},,a.json,${reportedRoundTripNs(run) ?? ''}`,
+    (row) => `${cellLine(row, summary, run).trimEnd()},a,a.json,${reportedRoundTripNs(run) ?? ''}`,
   );
   expect(csv.trimEnd().split('\n').slice(1)).toEqual(expected);
 });
@@ -236,7 +250,7 @@ test("the table has the values, ratios and intervals of each run's report", asyn
 test('several folders keep the part of their paths that tells them apart', () => {
   const filesOf = (...folders: string[]) => {
     const paths = folders.map((folder) => resolve(folder));
-    return paths.map((path) => originOf(join(path, 'run.json'), commonRoot(paths)).file);
+    return paths.map((path) => partsBelow(join(path, 'run.json'), commonRoot(paths)).join('/'));
   };
   expect(filesOf('/class/anna/x', '/class/annabel/x')).toEqual(['anna/x/run.json', 'annabel/x/run.json']);
   expect(filesOf('/anna', '/ben')).toEqual(['anna/run.json', 'ben/run.json']);

@@ -91,7 +91,7 @@ test('a simulated machine has no phases, so its runs need no controls for a verd
   expect(compareSides(sides, OPTIONS).tables[0].rows[0].against[0].verdict).toBe('slower');
 });
 
-test('different machines: times and speedups, the facts that differ, and who wins where', () => {
+test('different machines: times, and the facts that differ', () => {
   const other = {
     id: 'ba9876543210',
     os: { ...series({ name: 'a', runs: 1 }).runs[0].record.machine.os, release: '7.0' },
@@ -100,17 +100,10 @@ test('different machines: times and speedups, the facts that differ, and who win
     series({ name: 'here', runs: 5 }),
     series({ name: 'there', runs: 5, machine: other, factor: (cell) => (cell.subject === 'spsc-batch' ? 30 : 3) }),
   ];
-  const { isSameMachine, tables, facts, conclusions } = compareSides(sides, OPTIONS);
+  const { isSameMachine, tables, facts } = compareSides(sides, OPTIONS);
   expect(isSameMachine).toBe(false);
-  expect(new Set(tables.map(({ quantity }) => quantity))).toEqual(new Set(['speedup', 'cost']));
+  expect(new Set(tables.map(({ quantity }) => quantity))).toEqual(new Set(['cost']));
   expect(facts.find(({ name }) => name === 'Kernel')?.values[1]).toBe('7.0');
-  expect(conclusions.map(({ answers }) => answers.map((answer) => answer?.split(':')[0]))).toContainEqual([
-    'spsc-batch',
-    'spsc-bqueue',
-  ]);
-  const ratios = tables[0].rows.filter(({ subject }) => subject !== 'spsc-batch').flatMap(({ against }) => against);
-  expect(ratios.length).toBeGreaterThan(7);
-  expect(ratios.filter(({ verdict }) => verdict !== 'same')).toEqual([]);
 });
 
 test('machines cloned from one image are different machines', () => {
@@ -220,4 +213,11 @@ test('what cannot be compared is refused with the reason', () => {
   expect(() => compareSides([one], OPTIONS)).toThrow('found one: name another');
   expect(() => compareSides([one, one], OPTIONS)).toThrow('run one-0 is in one and in one');
   expect(() => compareSides([one, other], OPTIONS)).toThrow('runs of the same lab, found ringbuf and other');
+});
+
+test('a comparison that version 2 of the format has stored is still valid', async () => {
+  const { comparison } = await answerFor([series({ name: 'a', runs: 1 }), series({ name: 'bb', runs: 1 })]);
+  const means = { ...comparison.means, workloads: [], summary: [] };
+  const stored = { ...comparison, schemaVersion: '2.1', means, conclusions: [], equalWork: [] };
+  expect(labComparison.parse(stored)).toMatchObject({ schemaVersion: '2.1', conclusions: [], equalWork: [] });
 });

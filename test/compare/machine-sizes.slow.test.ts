@@ -81,7 +81,7 @@ test("a case on two CPUs is a row of its curve's section", () => {
 test('collect has one row for the oversubscribed cases of both machines, and claims no thread per CPU', () => {
   const collection = new Collection();
   for (const run of ([88, 4] as const).flatMap((cpus) => [runOf('locks', cpus), runOf(counters, cpus, 'default')]))
-    collection.add(run, { path: run.runId, file: run.runId, student: null });
+    collection.add(run, { path: run.runId, file: run.runId, student: run.runId, isLoose: true });
   const charts = chartsOf(collection);
   for (const id of ['crowded', 'adding']) {
     const lines = charts.flatMap(({ section, lines }) => (section.id === id ? lines : []));

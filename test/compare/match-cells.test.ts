@@ -75,11 +75,10 @@ test('placements that a section studies are not matched with each other', () => 
 
 const { machine } = runOn({ cpus: 4 });
 
-test('a machine is known by id and label; without both, by where its runs came from', () => {
-  const count = (...runs: [id: string | null, label: string | null, origin: string][]) =>
-    new Set(runs.map(([id, label, origin]) => machineIdentity({ ...machine, id, label }, origin))).size;
-  expect(count(['a', null, 'ann'], ['a', null, 'bob'])).toBe(1);
-  expect(count(['a', 'one', ''], ['a', 'two', ''])).toBe(2);
-  expect(count([null, 'mac', 'x'], [null, 'mac', 'y'])).toBe(1);
-  expect(count([null, null, 'ann'], [null, null, 'ann'], [null, null, 'bob'])).toBe(2);
+test('a machine is known by its id and its label', () => {
+  const count = (...runs: [id: string | null, label: string | null][]) =>
+    new Set(runs.map(([id, label]) => machineIdentity({ ...machine, id, label }))).size;
+  expect(count(['a', null], ['a', null], ['b', null])).toBe(2);
+  expect(count(['a', 'one'], ['a', 'two'], ['a', null])).toBe(3);
+  expect(count([null, 'mac'], [null, 'mac'], [null, null])).toBe(2);
 });

@@ -61,27 +61,44 @@ const rings = (nearBlocks: number, far: Times, near = far) => runOn('ringbuf', {
 
 describe('a comparison of machines', () => {
   const other = rings(0, CACHED);
-  const sentenceFor = async (run: LabResult) =>
-    (await onMachines(run, other)).paragraphs.filter((text) => text.includes('hypervisor'));
+  const slow = (times: Times) => Object.fromEntries(Object.entries(times).map(([name, ns]) => [name, 8 * ns]));
+  const [near, far] = [6, 0].map((nearBlocks) => ({
+    ...rings(nearBlocks, slow(CACHED), CACHED),
+    seriesId: `${nearBlocks}`,
+  }));
 
-  test('says if the other distance gives another verdict', async () => {
-    const run = rings(3, LAMPORT, CACHED);
-    const [sentence, ...more] = await sentenceFor(run);
-    const verdict =
-      run.distance?.roundTripNs === 60
-        ? /further apart.*450 ns.* on m0, but /
-        : /closer together.*60 ns.*spsc-cached was among/;
-    expect([sentence, more]).toEqual([expect.stringMatching(/placed the CPUs of m0 /), []]);
-    expect(sentence).toMatch(verdict);
+  test.for([
+    ['near', near, 60, 100],
+    ['far', far, 450, 800],
+  ] as const)('takes the runs at the distance of a twin that is %s', async ([, twin, roundTripNs, ns]) => {
+    for (const runs of [
+      [near, near, far],
+      [far, far, near],
+    ]) {
+      const { comparison, lead } = await onMachines(twin, runs);
+      const rows = comparison.tables.flatMap((table) => (table.quantity === 'cost' ? table.rows : []));
+      const times = rows.find(({ subject }) => subject === 'spsc-cached')?.sides.map((side) => side?.figure?.estimate);
+      expect(times?.map((time) => Number(time?.toPrecision(1)))).toEqual([ns, ns]);
+      expect(lead).toContain(`${roundTripNs} ns on m0 and ${roundTripNs} ns on m1`);
+      expect(lead).not.toMatch(/as fast as m/);
+      expect(comparison.notCompared.join()).toMatch(/m1: \d runs? with .* left out/);
+    }
   });
 
-  test('is silent if both distances give the same verdict', async () => {
-    expect(await sentenceFor(rings(3, CACHED))).toEqual([]);
-    expect(await sentenceFor(rings(2, CACHED, LAMPORT))).toEqual([]);
+  test('takes the closest pair if both machines have both distances', async () => {
+    const withControl = (run: LabResult, controlNs: number): LabResult => ({
+      ...run,
+      cells: run.cells.map((cell) => ({ ...cell, trials: cell.trials.map((trial) => ({ ...trial, controlNs })) })),
+    });
+    const { comparison } = await onMachines([near, far], [withControl(near, 100), withControl(far, 480)]);
+    expect(comparison.sides.map(({ roundTripsNs }) => roundTripsNs)).toEqual([[450], [480]]);
   });
 
-  test('gives no verdict from too few trials, but says that a difference may rest on the distance', async () => {
-    expect(await sentenceFor(rings(2, LAMPORT, CACHED))).toEqual([expect.stringMatching(/60 ns.*too few/)]);
+  test('keeps a single run at its own distance, and names both round trips if they differ', async () => {
+    const { comparison, lead } = await onMachines(rings(2, LAMPORT, CACHED), near);
+    expect(comparison.sides.map(({ roundTripsNs }) => roundTripsNs)).toEqual([[450], [60]]);
+    expect(lead).toContain('450 ns on m0 and 60 ns on m1');
+    expect((await onMachines(far, other)).lead).not.toContain('450 ns');
   });
 
   test('has each round trip beside its machine, in every format', async () => {

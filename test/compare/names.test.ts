@@ -1,3 +1,4 @@
+import { parse } from 'csv-parse/sync';
 import { expect, test } from 'vitest';
 import { compareSides } from '../../src/compare/compare.ts';
 import { cellTable, trialTable } from '../../src/compare/csv.ts';
@@ -73,7 +74,8 @@ test('a given name replaces the label, and the title still tells two generations
   expect(title).toMatch(/rented \(AMD EPYC family 25.* bought \(AMD EPYC family 26/);
 });
 
-test.for([cellTable, trialTable])('each line of a CSV file ends with the name of its side', (table) => {
+test.for([cellTable, trialTable])('each line of a CSV file has the name of its side', (table) => {
   const lines = [...table([side('a.json'), side('b.json')], ['Zen 3', '=Zen 5'])];
-  expect([...new Set(lines.map((line) => line.trimEnd().split(',').at(-1)))]).toEqual(['name', 'Zen 3', "'=Zen 5"]);
+  const rows: { name: string }[] = parse(lines.join(''), { columns: true });
+  expect([...new Set(rows.map(({ name }) => name))]).toEqual(['Zen 3', "'=Zen 5"]);
 });

@@ -27,7 +27,7 @@ test.for([2, 5, 10])('%i runs have one value and one interval in a series, expor
   const runs = labsAtOneDistance([...before, ...after].slice(0, count));
   const times = new Map(caseTimes(sideOf(runs)).map(({ cell, figure }) => [cell.id, figure]));
   const collection = new Collection();
-  for (const run of runs) collection.add(run, { path: run.runId, file: run.runId, student: null });
+  for (const run of runs) collection.add(run, { path: run.runId, file: run.runId, student: 'anna', isLoose: true });
   const collected = chartsOf(collection).flatMap((table) =>
     (table.absolute ?? table).lines.flatMap(({ figures }) => [...figures.values()]),
   );

@@ -11,7 +11,12 @@ import { outlierText } from '../../src/compare/collect/words.ts';
 import { runOf } from './class.ts';
 
 function machine(...traits: [string, string][]) {
-  return { kind: 'x', isSimulated: false, traits: new Map([['locks', new Map(traits)]]) } as unknown as Machine;
+  return {
+    kind: 'x',
+    isSimulated: false,
+    roundTripsNs: [],
+    traits: new Map([['locks', new Map(traits)]]),
+  } as unknown as Machine;
 }
 
 function columnOf(machines: readonly Machine[], times: readonly number[], own: Partial<Column> = {}): Column {
@@ -118,4 +123,12 @@ test('another generation of a processor with the same name is a reason', () => {
     return machine(...traitsOf({ ...run, machine: { ...run.machine, cpu } }));
   });
   expect(outliersOf([0.4], machines)).toMatchObject([{ reasons: [expect.stringContaining('family 26')] }]);
+});
+
+test('a round trip that no other machine had is a reason', () => {
+  const machines = [480, 60, 70].map((ns) => ({ ...machine(), roundTripsNs: [ns] }));
+  const groups = [{ title: '', columns: [columnOf(machines, [800, 100, 110])] }];
+  expect(findOutliers({ groups, machines }).map(({ reasons }) => reasons)).toEqual([
+    ['core-to-core round trip 480 ns'],
+  ]);
 });

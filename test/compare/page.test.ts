@@ -12,8 +12,6 @@ import { hostileSides, runOn, series, sideOf, smallAndLarge } from './series.ts'
 
 const compare = async (sides: readonly Side[]) => (await answerFor(sides)).comparison;
 const pageOf = async (sides: readonly Side[]) => withoutLibraries(renderComparison(await answerFor(sides)));
-const pointsOf = (dataset: Record<string, unknown>, axis: 'x' | 'y') =>
-  (dataset.data as Record<string, number>[]).map((point) => Math.round(point[axis]));
 
 test('texts from the files appear as text', async () => {
   const page = await pageOf(hostileSides());

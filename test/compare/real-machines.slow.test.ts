@@ -6,15 +6,14 @@ import { answerFor } from '../../src/compare/answer.ts';
 import { compareSides } from '../../src/compare/compare.ts';
 import { readNamed, type Side } from '../../src/compare/read-sides.ts';
 import { referenceNames, referenceSide } from '../../src/compare/reference-runs.ts';
-import type { AnyRun } from '../../src/results/format/schema.ts';
 import { BASIC_COST_IDS } from '../../src/results/values/basic-costs.ts';
 import { recordedPath } from '../results/recorded-runs.ts';
 
-const compare = async (sides: readonly Side<AnyRun>[]) => (await answerFor(sides)).comparison;
+const compare = async (sides: readonly Side[]) => (await answerFor(sides)).comparison;
 const RINGS = new Set(['ringbuf']);
 
 /** The recorded runs of both machines have the same code. */
-function recordedRings(machine: string, runs: readonly number[]): Side<AnyRun> {
+function recordedRings(machine: string, runs: readonly number[]): Side {
   return { from: machine, runs: runs.flatMap((run) => readNamed(recordedPath(`${machine}/ringbuf-${run}`), `${run}`)) };
 }
 

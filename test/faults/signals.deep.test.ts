@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { findDoubts } from '../../src/results/caveats/doubts.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
-import type { AnyRun } from '../../src/results/format/schema.ts';
+import type { RunFields } from '../../src/results/format/schema.ts';
 import { commandOf, ended, startLab } from '../cli/lab-process.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 
@@ -17,7 +17,7 @@ const hasSignals = process.platform !== 'win32';
 if (!hasSignals) console.log('skipped: there are no signals on Windows');
 
 /** All records below the folder. Whatever else lies there must be a page of one of them. */
-function recordsIn(out: string): AnyRun[] {
+function recordsIn(out: string): RunFields[] {
   const folder = join(out, 'ringbuf');
   const files = existsSync(folder) ? readdirSync(folder) : [];
   const records = files.filter((name) => name.endsWith('.json'));

@@ -7,7 +7,7 @@ import { TIMES, type Times } from '../../src/lab/harness/task.ts';
 import { compilePlan } from '../../src/lab/measure/compile-plan.ts';
 import { measureLab, planLab } from '../../src/lab/measure/measure.ts';
 import { RoundTrip } from '../../src/lab/measure/round-trip.ts';
-import type { AnyRun, OverviewTable } from '../../src/results/format/schema.ts';
+import type { OverviewTable, RunFields } from '../../src/results/format/schema.ts';
 import { simulatedHost } from '../../src/simulate/host.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
 
@@ -86,7 +86,7 @@ export async function runOnMovingHost(
   };
   try {
     const options = { compiling: QUIET, progress, onStart, signal: new AbortController().signal, noiseFloor: null };
-    const record: AnyRun = await measureLab({ ...planned, machine, settings }, options);
+    const record: RunFields = await measureLab({ ...planned, machine, settings }, options);
     return { record, tables, blocks: nowMs / BLOCK_MS };
   } finally {
     vi.restoreAllMocks();

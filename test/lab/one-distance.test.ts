@@ -1,6 +1,6 @@
 /** A run, and every command that reads it, reports one distance between the CPUs. */
 
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
@@ -189,18 +189,17 @@ describe('runs of one machine', () => {
     expect(JSON.stringify(gate)).toMatch(/speed 0\.25.*?, with the CPUs at another distance/);
   });
 
-  test('are collected at their common distance, without a run that lacks it', async () => {
+  test('are collected at their usual distance, and a run at another one is only in the CSV file', async () => {
     const own = mkdtempSync(join(folder, 'class-'));
-    for (const [at, { record }] of [near, halves, far, mostlyFar].entries())
-      writeFileSync(join(own, `01MAJB9PC5R88FAPJ8KXDH037${at}.json`), JSON.stringify(record));
+    mkdirSync(join(own, 'anna'));
+    for (const [at, { record }] of [near, far, mostlyFar].entries())
+      writeFileSync(join(own, 'anna', `${at}.json`), JSON.stringify(record));
     const csv: string[] = [];
     const { summary, collection } = await collect([own], new AbortController().signal, (part) => csv.push(part));
-    expect([csv[1], csv[3]].map((lines) => Number(lines.split(',').at(-1)))).toEqual([NEAR, FAR]);
-    expect(collection.empty).toEqual([]);
+    expect(csv.slice(1).map((lines) => Number(lines.split(',').at(-1)))).toEqual([NEAR, FAR, FAR]);
+    expect([collection.empty, summary.machines[0].runIds.size]).toEqual([[], 2]);
     expect(new Set(summary.machines[0].timings.rankable().map(timeNs).map(Math.round))).toEqual(new Set([10, 240]));
-    expect(summaryNotes(summary, collection).join()).toContain(
-      '1 run of ringbuf, whose core-to-core round trip took 60 ns',
-    );
+    expect(summaryNotes(summary, collection).join()).toContain('1 run with a core-to-core round trip of 60 ns');
   });
 
   test('in a suite share a distance unless a lab would lose cases', () => {
@@ -215,15 +214,15 @@ describe('runs of one machine', () => {
 
 test('each of two machines names its round trips', async () => {
   const other = { ...near.record, machine: { ...near.record.machine, id: 'other' } };
-  const { comparison } = await answerFor([sideOf([mostlyFar.record]), sideOf([other])]);
+  const { comparison } = await answerFor([sideOf([atOneDistance(mostlyFar.record)]), sideOf([other])]);
   expect(comparison.sides.map(({ roundTripsNs }) => roundTripsNs)).toEqual([[FAR], [NEAR]]);
   expect(comparison.facts.at(-1)?.values).toEqual(['450 ns (also 60 ns)', '60 ns']);
 });
 
 test('a comparison of machines names the runs that it leaves out for their distance', async () => {
   const other = { ...far.record, runId: 'other', machine: { ...far.record.machine, id: 'other' } };
-  const { opening } = await answerFor([sideOf([far.record, mostlyFar.record, near.record]), sideOf([other])]);
-  expect(opening.notices.join()).toContain('1 run of ringbuf, whose core-to-core round trip took 60 ns');
+  const { comparison } = await answerFor([sideOf([far.record, mostlyFar.record, near.record]), sideOf([other])]);
+  expect(comparison.notCompared.join()).toContain('1 run with a core-to-core round trip of 60 ns is left out');
 });
 
 test('a machine whose labs have different distances names the labs', async () => {

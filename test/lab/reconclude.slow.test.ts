@@ -12,7 +12,7 @@ import { describeMachine } from '../../src/machine/fingerprint.ts';
 import { storedTextNotice } from '../../src/results/caveats/stored-text.ts';
 import { narrowingFlags } from '../../src/results/format/narrowing.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
-import type { AnyRun, LabResult } from '../../src/results/format/schema.ts';
+import type { LabResult, RunFields } from '../../src/results/format/schema.ts';
 import { upgradeRun } from '../../src/results/format/upgrade-run.ts';
 import { findingText, sectionFindings } from '../../src/results/text/finding-text.ts';
 import { atOneDistance } from '../../src/results/values/trials-at-distance.ts';
@@ -68,8 +68,8 @@ async function filesOf(also: Partial<RunRequest> = {}) {
     command: '',
     ...also,
   };
-  const files: AnyRun[] = [];
-  const onMeasured = (record: AnyRun) => files.push(readResult(JSON.stringify(record)));
+  const files: RunFields[] = [];
+  const onMeasured = (record: RunFields) => files.push(readResult(JSON.stringify(record)));
   const { signal } = new AbortController();
   const options = { compiling: SILENT, progress: SILENT, signal, noiseFloor: null, onMeasured };
   onMeasured(await measureLab(planLab(labOf('Old'), request), options));
@@ -77,7 +77,7 @@ async function filesOf(also: Partial<RunRequest> = {}) {
 }
 
 const { checkpoint, trials, result } = await filesOf();
-const read = (record: AnyRun, lab = labOf('New')) => reconcludedBy(lab, registry, record);
+const read = (record: RunFields, lab = labOf('New')) => reconcludedBy(lab, registry, record);
 const said = (record: LabResult) =>
   record.sections.flatMap((section) => sectionFindings(record, section).map(findingText));
 const fail = () => {

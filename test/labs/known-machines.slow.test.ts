@@ -149,9 +149,10 @@ test.each(['locks', 'speedup', 'rwlocks'])(
     const answer = await answerFor(records.map((record) => sideOf([record])));
     const { comparison } = answer;
     const collection = new Collection();
-    for (const record of records) collection.add(record, { path: record.runId, file: record.runId, student: null });
+    for (const record of records)
+      collection.add(record, { path: record.runId, file: record.runId, student: record.runId, isLoose: true });
     collection.nameMachines();
-    const compared = [...comparison.equalWork, ...comparison.keyRows].map(({ speed }) => speed[0]?.estimate);
+    const compared = comparison.keyRows.map(({ speed }) => speed[0]?.estimate);
     const collected = summaryOf(collection)
       .groups.flatMap(({ columns }) => columns)
       .map(({ times }) => Math.max(...times.values()) / Math.min(...times.values()));

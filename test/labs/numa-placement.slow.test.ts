@@ -91,7 +91,7 @@ test('comparisons, collections and CSV files have the mark of any run', async ()
     `${REMOTE} (memory unverified)`,
   );
   const collection = new Collection();
-  for (const { record } of runs) collection.add(record, { path: '', file: '', student: null });
+  for (const { record } of runs) collection.add(record, { path: '', file: '', student: 'anna', isLoose: true });
   const [latency] = collection.comparisons.values();
   expect([...latency.medians.values()].flatMap(({ marks }) => [...marks])).toEqual(['memory unverified']);
   for (const table of [cellTable, trialTable]) {

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { readNamed, type Side } from '../../src/compare/read-sides.ts';
 import { readResults } from '../../src/results/format/read-result.ts';
 import { readResultFile } from '../../src/results/format/result-file.ts';
-import type { AnyRun } from '../../src/results/format/schema.ts';
+import type { RunFields } from '../../src/results/format/schema.ts';
 import { withAllTrials } from '../../src/results/values/trials-at-distance.ts';
 
 /** Those that were measured on a real machine. */
@@ -22,19 +22,20 @@ export function recordedPath(name: string): string {
 }
 
 /** With its stored conclusions. @param lab - of a suite. */
-export function recordedRun(name: string, lab?: string): AnyRun {
-  return readResults(readResultFile(recordedPath(name))).runs.find((run) => (lab ?? run.lab.name) === run.lab.name)!;
+export function recordedRun(name: string, lab?: string): RunFields {
+  const { runs } = readResults(readResultFile(recordedPath(name)));
+  return withAllTrials(runs.find((run) => (lab ?? run.lab.name) === run.lab.name)!);
 }
 
 /** As `referenceSide`. @param machine - `epyc-kvm-2c`, or one with a suite, such as `laptop.simulated`. */
-export function recordedSide(machine: string, labs: ReadonlySet<string>): Side<AnyRun> {
+export function recordedSide(machine: string, labs: ReadonlySet<string>): Side {
   const names = machine.endsWith('.simulated') ? [machine.replace('simulated', 'suite')] : [...labs];
   const runs = names.flatMap((name) => readNamed(recordedPath(name), name));
   return { from: machine, runs: runs.filter(({ record }) => labs.has(record.lab.name)) };
 }
 
 /** Returns the run as if the host had never moved its CPUs, for tests that give its trials other values. */
-export function withSteadyControl(recorded: AnyRun): AnyRun {
+export function withSteadyControl(recorded: RunFields): RunFields {
   const record = withAllTrials(recorded);
   const cells = record.cells.map((cell) => ({
     ...cell,

@@ -48,7 +48,7 @@ async function run(args: Arguments): Promise<number> {
   const output = new Output(false, stop);
   output.line(`Script: ${toCaller(scriptPath(measurement))}`);
   for (const command of engine.commands) output.line(`Start:  ${command}`);
-  output.line(`Then:   ${commandLine('collect', shellWord(toCaller(measurement.out)))}`);
+  output.line(`Then:   ${commandLine('collect', shellWord(toCaller(join(measurement.out, measurement.lab))))}`);
   if (args.has('submit')) return start(measurement, engine, output, stop.signal);
   paragraph(output, 'Nothing has been started. --submit does all of it, and over ssh it needs no shared folder.');
   return EXIT.done;
@@ -72,7 +72,7 @@ async function start({ out, lab }: Measurement, engine: Engine, output: Output, 
   }
   let collectCode: number | null = EXIT.done;
   if (readdirSync(join(out, lab)).some((name) => name.endsWith('.json'))) {
-    const collect = [LAUNCHER, 'collect', out, '--out', out];
+    const collect = [LAUNCHER, 'collect', join(out, lab), '--out', out];
     [collectCode] = await once(spawn(process.execPath, collect, { stdio: 'inherit' }), 'close');
   }
   if (signal.aborted) return EXIT.interrupted;

@@ -4,8 +4,8 @@ import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { handedIn } from '../../compare/collect/handed-in.ts';
 import { readRun } from '../../compare/collect/read-run.ts';
-import { RUN_FOLDERS } from '../../compare/index-page/read-folder.ts';
 import { type Headlines, writeIndex } from '../../compare/index-page/write-index.ts';
+import { RUN_FOLDERS } from '../../compare/run-folders.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { printable } from '../../io/text-width.ts';
 import { WriteFailed } from '../../io/write.ts';
@@ -15,7 +15,6 @@ import { shareable } from '../../report/page/shareable.ts';
 import { writeReport } from '../../report/page/write-report.ts';
 import { type ResultFile, readResults } from '../../results/format/read-result.ts';
 import { InvalidResult, readResultFile } from '../../results/format/result-file.ts';
-import { labsAtOneDistance } from '../../results/values/trials-at-distance.ts';
 import { withTrafficAtDistance } from '../lab/traffic.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
@@ -52,9 +51,7 @@ async function run(args: Arguments): Promise<number> {
 
 /** @param headlines - gets those of the file's runs, for the index. */
 async function report(path: string, file: ResultFile, headlines?: Headlines, indexFolder?: string): Promise<string> {
-  const runs = await Promise.all(
-    labsAtOneDistance(file.runs).map((run) => reconcluded(shareable(run)).then(withTrafficAtDistance)),
-  );
+  const runs = await Promise.all(file.runs.map((run) => reconcluded(shareable(run)).then(withTrafficAtDistance)));
   printHiddenReasons(path, file);
   headlines?.set(path, new Map(runs.map(({ lab, headline }) => [lab.name, headline])));
   return writeReport(path, file.suite ? { ...file.suite, runs } : runs[0], indexFolder);

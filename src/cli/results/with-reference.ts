@@ -1,13 +1,12 @@
 /** `compare --with`, and what `compare` offers to someone with one machine. */
 
 import { machineName } from '../../compare/machines.ts';
-import type { Side, StoredSide } from '../../compare/read-sides.ts';
+import type { Side } from '../../compare/read-sides.ts';
 import { referenceNames, referenceSide } from '../../compare/reference-runs.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { counted, listed } from '../../io/counted.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import { printable } from '../../io/text-width.ts';
-import type { AnyRun } from '../../results/format/schema.ts';
 import { bestMatrix } from '../../results/values/best-matrix.ts';
 import { PUBLISHED_NOTE, rangeOf, standingText } from '../../results/values/published-latencies.ts';
 import { type Arguments, nameList } from '../terminal/arguments.ts';
@@ -15,18 +14,14 @@ import { UsageError } from '../terminal/failure.ts';
 import { paragraph, type TextOutput } from '../terminal/output-text.ts';
 
 /** @param effort - only the labs whose runs all have this preset. */
-export function labsOf(sides: readonly Side<AnyRun>[], effort?: string): Set<string> {
+export function labsOf(sides: readonly Side[], effort?: string): Set<string> {
   const records = sides.flatMap(({ runs }) => runs.map(({ record }) => record));
   const others = records.filter(({ config }) => effort !== undefined && config.effort !== effort);
   return new Set(records.map(({ lab }) => lab.name)).difference(new Set(others.map(({ lab }) => lab.name)));
 }
 
 /** The reference machines that `--with` names, with their runs of these labs. @throws UsageError */
-export function chosenReferences(
-  args: Arguments,
-  labs: ReadonlySet<string>,
-  quickLabs: ReadonlySet<string>,
-): StoredSide[] {
+export function chosenReferences(args: Arguments, labs: ReadonlySet<string>, quickLabs: ReadonlySet<string>): Side[] {
   const typed = args.text('with');
   if (typed === undefined) return [];
   return nameList('with', typed, referenceNames()).map((name) => {

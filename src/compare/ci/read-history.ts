@@ -1,6 +1,6 @@
 /** The runs of several files and folders by machine, for exports and trends. */
 
-import type { AnyRun, LabResult } from '../../results/format/schema.ts';
+import type { LabResult } from '../../results/format/schema.ts';
 import { byStart } from '../by-start.ts';
 import { hostKey } from '../machines.ts';
 import { readSides, type Side, type SidesRead } from '../read-sides.ts';
@@ -21,7 +21,7 @@ export async function readHistory(named: Parameters<typeof readSides>[0], isSame
 }
 
 /** CI jobs run on whatever hardware is free. `null`: all runs of the side had the same. */
-export function mixedHardware({ from, runs }: Side<AnyRun>): string | null {
+export function mixedHardware({ from, runs }: Side): string | null {
   const describe = ({ cpu, topology }: LabResult['machine']) =>
     `${cpu.model ?? 'unknown CPU'} with ${topology.cpus} CPUs`;
   const kinds = new Set(runs.map(({ record }) => describe(record.machine)));

@@ -1,7 +1,7 @@
 /** How the times of a machine's runs develop. */
 
 import { shortDuration } from '../../io/quantity.ts';
-import type { AnyRun, LabResult } from '../../results/format/schema.ts';
+import type { LabResult } from '../../results/format/schema.ts';
 import { differInDistance, reportedRoundTrips } from '../../results/values/trials-at-distance.ts';
 import { byStart } from '../by-start.ts';
 import { rankedFigure } from '../case-text.ts';
@@ -38,7 +38,7 @@ export interface Trend {
 }
 
 /** @param machines - a side for each. */
-export function trendOf(machines: readonly Side<AnyRun>[]): Trend {
+export function trendOf(machines: readonly Side[]): Trend {
   const names = sideTitles(machines, false);
   const steps = machines
     .flatMap(({ runs }, machine) =>

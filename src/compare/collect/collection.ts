@@ -5,7 +5,7 @@ import { isBusy } from '../../results/caveats/disturbance.ts';
 import { hasBuiltInCosts, isSimulated } from '../../results/caveats/model-error.ts';
 import { labelMarks } from '../../results/caveats/placement-doubts.ts';
 import { exclusionOf, isRankable } from '../../results/caveats/ranking-rule.ts';
-import { CELL_HEADER, cellLine, csvLine } from '../../results/format/csv.ts';
+import { CELL_HEADER, cellLine } from '../../results/format/csv.ts';
 import { processorKey } from '../../results/format/machine-key.ts';
 import { methodOf } from '../../results/format/method.ts';
 import type { Cell, LabResult, Section, SectionPlan } from '../../results/format/schema.ts';
@@ -17,21 +17,22 @@ import { reorderedOf, type SeenOutcome } from '../../results/values/outcomes.ts'
 import { resamplingOf } from '../../results/values/resampling.ts';
 import { reportedRoundTripNs } from '../../results/values/trials-at-distance.ts';
 import { type Case, casesOf, cpuUseOf, type Occurrence } from '../cases.ts';
+import { withValues } from '../csv.ts';
 import { functionSplitter } from '../function-cases.ts';
+import { labLabel } from '../lab-label.ts';
+import { machineIdentity } from '../machines.ts';
 import { POWER_LIMITS } from '../power-limits.ts';
 import { FailedCases } from './failed-cases.ts';
 import { type CellFigures, figuresOf } from './figures.ts';
-import { labLabel } from './lab-label.ts';
 import { kindNames, machineNames } from './names.ts';
-import { chosenName, type Origin, type Student } from './origin.ts';
-import { identitiesAmong, type Source, sourceOf } from './same-machine.ts';
 import { SharedCase } from './shared-case.ts';
+import type { Origin } from './students.ts';
 import { Timings } from './timings.ts';
 import { type Traits, traitsOf } from './traits.ts';
 import { codeOf } from './unusual-code.ts';
 
 /** The columns of `cells.csv`, then where the run came from, and its round trip. */
-export const COLLECTION_HEADER = withColumns(CELL_HEADER, csvLine(['student', 'file', 'round_trip_ns']));
+export const COLLECTION_HEADER = withValues(CELL_HEADER, ['student', 'file', 'round_trip_ns']);
 
 /** A lab's findings need whole records, so they rest on at most so many. */
 const MAX_RECORDS_PER_LAB = 200;
@@ -44,12 +45,14 @@ export interface Kind {
   readonly machines: Set<Machine>;
 }
 
+/** The runs of one student with one machine and label. */
 export interface Machine {
   /** Set by `nameMachines`. */
   name: string;
-  /** With the name that its files give it as the label. */
   readonly machine: LabResult['machine'];
-  readonly student: Student | null;
+  readonly student: string;
+  /** The ids of the runs that count. */
+  readonly runIds: Set<string>;
   /** Those with a run that counts. */
   readonly files: Set<string>;
   readonly kind: Kind;
@@ -59,10 +62,12 @@ export interface Machine {
   readonly records: LabResult[];
   /** If it is a virtual machine: the core-to-core round trip at which each of its runs reports. */
   readonly roundTripsNs: number[];
+  /** Those of the runs that are left out, because most runs of their lab had another distance between the CPUs. */
+  readonly otherRoundTripsNs: number[];
   /** In any of its runs. */
   isBusy: boolean;
-  /** What else slowed any of its runs: `battery`, `Rosetta`. */
-  readonly conditions: Set<string>;
+  /** What else to know about any of its runs: `battery`, `Rosetta`, `shared run`. */
+  readonly marks: Set<string>;
   readonly isSimulated: boolean;
   readonly hasBuiltInCosts: boolean;
 }
@@ -101,13 +106,12 @@ export interface Comparison {
   readonly observations: Map<string, Observation>;
 }
 
-interface Run {
-  readonly path: string;
-  /** The path that a page shows. */
-  readonly file: string;
+/** A run as one student has handed it in. */
+export interface Copy extends Origin {
   readonly digest: string;
 }
 
+/** A further copy from the same student. */
 export interface Duplicate {
   readonly path: string;
   /** The file that counts. */
@@ -123,6 +127,11 @@ export interface Added {
   readonly why: string | null;
 }
 
+/** Students tell apart the machines of a room, which may share an id. */
+export function rowKey({ machine }: LabResult, { student }: Origin): string {
+  return JSON.stringify([student, machineIdentity(machine)]);
+}
+
 export class Collection {
   readonly kinds = new Map<string, Kind>();
   readonly machines = new Map<string, Machine>();
@@ -131,7 +140,8 @@ export class Collection {
   readonly scenarioLabs = new Map<string, string | undefined>();
   /** By the keys of `scenarioLabs`. */
   readonly failedCases = new Map<string, FailedCases>();
-  readonly runs = new Map<string, Run>();
+  /** By run id. */
+  readonly runs = new Map<string, Copy[]>();
   readonly duplicates: Duplicate[] = [];
   readonly methods = new Set<string>();
   /** The sections with values that have no dot, by the reason. */
@@ -141,38 +151,44 @@ export class Collection {
   readonly empty: string[] = [];
   /** Cells whose result was wrong, with the run's file. */
   readonly incorrect: { readonly path: string; readonly cell: string; readonly why: string }[] = [];
-  /** By the key of `machines`. */
-  readonly #sources = new Map<string, Source>();
   readonly #recordsByLab = new Map<string, number>();
 
   /**
-   * Takes the figures of a run, unless it is there already.
+   * Takes the figures of a run, unless its student has handed it in already.
    *
    * @param reported - the run as its own report shows it, which is what the CSV file gets.
-   * @param record - the run at the distance at which it is merged with the others of its machine.
+   * @param record - the run as it is merged with the others of its machine; `null` if it is at another distance.
    */
-  add(reported: LabResult, origin: Origin, record: LabResult = reported): Added {
+  add(reported: LabResult, origin: Origin, record: LabResult | null = reported): Added {
     const { path, file, student } = origin;
     const ownSections = sectionsOf(reported, ({ section }) => section);
     const lines = ownSections.flatMap((one) => one.rows.map((row) => cellLine(row, one, reported)));
     const digest = createHash('sha256').update(lines.join('')).digest('base64');
-    const first = this.runs.get(record.runId);
+    const copies = known(this.runs, reported.runId, () => []);
+    const first = copies.find((copy) => copy.student === student);
     if (first) {
       this.duplicates.push({ path, first: first.path, isEqual: digest === first.digest });
       return { csv: '', why: `The same run as ${first.file}.` };
     }
-    this.runs.set(record.runId, { path, file, digest });
-    if (!record.complete) this.unfinished.add(path);
-    for (const { id, checks } of record.cells)
+    copies.push({ ...origin, digest });
+    if (!reported.complete) this.unfinished.add(path);
+    for (const { id, checks } of reported.cells)
       if (!checks.invariantsHeld) this.incorrect.push({ path, cell: id, why: checks.details[0] ?? 'a check failed' });
-    if (record.lab.name === SCENARIO_LAB) this.#addScenarioLab(reported, ownSections);
-    const machine = this.#machineOf(record, origin);
+    if (reported.lab.name === SCENARIO_LAB) this.#addScenarioLab(reported, ownSections);
+    const machine = this.#machineOf(reported, origin);
+    const roundTripNs = reportedRoundTripNs(reported);
+    const csv = lines.map((line) => withValues(line, [student, file, roundTripNs])).join('');
+    if (record === null) {
+      machine.otherRoundTripsNs.push(Number(roundTripNs));
+      return { csv, why: null };
+    }
+    machine.runIds.add(record.runId);
     machine.files.add(file);
     machine.traits.set(labLabel(record), traitsOf(record));
     machine.roundTripsNs.push(...virtualRoundTrips([record]));
     machine.isBusy ||= isBusy(record);
-    for (const { name, appliesTo } of POWER_LIMITS) if (appliesTo(record)) machine.conditions.add(name);
-    if (record.environment.rosetta) machine.conditions.add('Rosetta');
+    for (const { name, appliesTo } of POWER_LIMITS) if (appliesTo(record)) machine.marks.add(name);
+    if (record.environment.rosetta) machine.marks.add('Rosetta');
     const sections = record === reported ? ownSections : sectionsOf(record, ({ section }) => section);
     for (const row of sections.flatMap(({ rows }) => rows)) machine.timings.add(row, record);
     const method = methodOf(record);
@@ -187,23 +203,20 @@ export class Collection {
     // A run at another distance than its machine's is valid, and a note names that distance.
     const isEmpty = !hasFigure && record === reported;
     if (isEmpty) this.empty.push(path);
-    const source = csvLine([student?.name, file, reportedRoundTripNs(reported)]);
-    return {
-      csv: lines.map((line) => withColumns(line, source)).join(''),
-      why: isEmpty ? 'Nothing to compare.' : null,
-    };
+    return { csv, why: isEmpty ? 'Nothing to compare.' : null };
   }
 
-  /** Merges the runs of each machine, and gives it a distinct name. Call it after the last run. */
+  /** Returns the copies of each run that several students have handed in. */
+  sharedRuns(): Copy[][] {
+    return [...this.runs.values()].filter(({ length }) => length > 1);
+  }
+
+  /** Gives each machine a distinct name and its marks. Call it after the last run. */
   nameMachines(): void {
-    const identityOf = identitiesAmong([...this.#sources.values()]);
-    const identities = Map.groupBy(this.#sources, ([, source]) => identityOf(source));
-    for (const own of identities.values()) {
-      const keys = own.toSorted(([, a], [, b]) => Number(b.hasLabel) - Number(a.hasLabel)).map(([key]) => key);
-      for (const key of keys.slice(1)) this.#merge(key, keys[0]);
-    }
     const machines = [...this.machines.values()];
     for (const [at, name] of machineNames(machines).entries()) machines[at].name = name;
+    for (const machine of machines)
+      if (machine.runIds.values().some((id) => Number(this.runs.get(id)?.length) > 1)) machine.marks.add('shared run');
     const kinds = [...this.kinds.values()];
     for (const [at, name] of kindNames(kinds).entries()) kinds[at].name = name;
   }
@@ -213,27 +226,6 @@ export class Collection {
     this.scenarioLabs.set(lab, this.scenarioLabs.get(lab) ?? record.lab.heading?.question);
     const failed = known(this.failedCases, lab, () => new FailedCases());
     for (const { section, rows } of sections) failed.add(rows, section, record.runId);
-  }
-
-  #merge(fromKey: string, intoKey: string): void {
-    const [from, into] = [fromKey, intoKey].map((key) => this.machines.get(key) as Machine);
-    this.machines.delete(fromKey);
-    this.#sources.delete(fromKey);
-    for (const { machines } of this.kinds.values()) if (machines.delete(from)) machines.add(into);
-    for (const file of from.files) into.files.add(file);
-    for (const [lab, traits] of from.traits) into.traits.set(lab, traits);
-    into.records.push(...from.records);
-    into.roundTripsNs.push(...from.roundTripsNs);
-    into.timings.merge(from.timings);
-    into.isBusy ||= from.isBusy;
-    for (const condition of from.conditions) into.conditions.add(condition);
-    for (const { ratios, medians, observations } of this.comparisons.values()) {
-      for (const { figures, codes } of [...ratios.values(), ...medians.values()]) {
-        move(figures, from, into, (a, b) => [...a, ...b]);
-        move(codes, from, into, (a, b) => a.union(b));
-      }
-      for (const { reordered } of observations.values()) move(reordered, from, into, sumOf);
-    }
   }
 
   /** @returns whether the section has a figure. */
@@ -267,33 +259,29 @@ export class Collection {
   #machineOf(record: LabResult, origin: Origin): Machine {
     const { machine } = record;
     const { student } = origin;
-    const chosen = student?.name ?? chosenName(origin, record);
     const kind = known(this.kinds, `${machine.profile} ${processorKey(machine.cpu)}`, () => ({
       name: '',
       machine,
       machines: new Set<Machine>(),
     }));
-    const source = sourceOf(record, origin);
-    const key = source.identity + source.owner;
-    this.#sources.set(key, source);
-    const addsName = student && machine.label && machine.label.toLowerCase() !== student.name.toLowerCase();
-    const label = addsName ? `${student.name} (${machine.label})` : (machine.label ?? (chosen || null));
     const create = () => ({
       name: '',
-      machine: { ...machine, label },
+      machine,
       student,
+      runIds: new Set<string>(),
       files: new Set<string>(),
       kind,
       traits: new Map(),
       timings: new Timings(),
       records: [],
       roundTripsNs: [],
+      otherRoundTripsNs: [],
       isBusy: false,
-      conditions: new Set<string>(),
+      marks: new Set<string>(),
       isSimulated: isSimulated(record),
       hasBuiltInCosts: hasBuiltInCosts(record),
     });
-    const one = known(this.machines, key, create);
+    const one = known(this.machines, rowKey(record, origin), create);
     kind.machines.add(one);
     return one;
   }
@@ -364,23 +352,6 @@ function observe({ observations }: Comparison, one: Case, machine: Machine, seen
 
 function sumOf(a: SeenOutcome, b: SeenOutcome): SeenOutcome {
   return { ...b, times: a.times + b.times, total: a.total + b.total };
-}
-
-function move<Value>(
-  values: Map<Machine, Value>,
-  from: Machine,
-  into: Machine,
-  join: (a: Value, b: Value) => Value,
-): void {
-  const [moved, kept] = [values.get(from), values.get(into)];
-  if (moved === undefined) return;
-  values.delete(from);
-  values.set(into, kept === undefined ? moved : join(kept, moved));
-}
-
-/** Joins two CSV lines. */
-function withColumns(line: string, more: string): string {
-  return `${line.slice(0, -1)},${more}`;
 }
 
 function known<Key, Value>(map: Map<Key, Value>, key: Key, create: () => Value): Value {

@@ -9,6 +9,8 @@ import { fencesOf } from './fences.ts';
 /** The median of two machines does not tell which of them is unusual. */
 const MIN_PEERS = 3;
 const MIN_STANDARD_DEVIATIONS = 3;
+/** Among too few machines for fences, a time must differ from every other one by this factor. */
+const MIN_GAP = 4;
 
 export interface Deviation {
   readonly machine: Machine;
@@ -38,9 +40,11 @@ function deviationsAmong(times: Column['times'], column: Column): Deviation[] {
   const variation = column.cost
     ? BASIC_COSTS[column.cost].runVariation
     : Math.max(column.runVariation ?? 0, Math.hypot(BETWEEN_RUNS.shared, BETWEEN_RUNS.own));
+  const standsAlone = (ns: number): boolean =>
+    [...times.values()].filter((other) => Math.max(ns / other, other / ns) < MIN_GAP).length === 1;
   return [...times].map(([machine, ns]) => {
     const ratio = ns / medianNs;
-    const isOutside = fences !== null && (ns < fences.lower || ns > fences.upper);
+    const isOutside = fences === null ? standsAlone(ns) : ns < fences.lower || ns > fences.upper;
     const exceedsNoise = Math.abs(Math.log(ratio)) > MIN_STANDARD_DEVIATIONS * variation;
     return { machine, column, ratio, peers, isExtreme: isOutside && exceedsNoise };
   });

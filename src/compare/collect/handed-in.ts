@@ -10,7 +10,7 @@ import { MAX_DATA_BYTES, sizeAboveLimit } from '../../io/limits.ts';
 import { readUserFile, UnreadableFile } from '../../io/user-file.ts';
 import { sum } from '../../stats/sum.ts';
 import { ArchiveBudget } from './archive-budget.ts';
-import { isInside } from './origin.ts';
+import { isInside } from './paths.ts';
 import { checkTar, type TarEntry, type TarHeader, tarEntries } from './tar-entries.ts';
 
 /** A file that was handed in. `content`: its bytes, or why there are none. */

@@ -1,36 +1,31 @@
 /** The names of a collection's machines, and of their kinds. */
 import { counted } from '../../io/counted.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { cpuName, distinctCpuNames, machineName } from '../machines.ts';
+import { cpuName, distinctCpuNames } from '../machines.ts';
 import { distinctNames } from '../names.ts';
-import type { Student } from './origin.ts';
 
 /** What a collection knows about one of its machines. */
 interface Machine {
   readonly machine: LabResult['machine'];
-  readonly student: Student | null;
+  readonly student: string;
   readonly files: ReadonlySet<string>;
   readonly records: readonly LabResult[];
 }
 
-/** Returns a distinct name for each machine. A student's name stays on all of that student's machines. */
+/** Returns each student's name, with the label if it differs. A student's machines with one label also get their CPU or file. */
 export function machineNames(machines: readonly Machine[]): string[] {
-  const names = machines.map(({ machine }) => machineName(machine));
-  const origins = machines.map(({ files: [path], records }) => ({ path, records }));
-  const ofStudents = [...machines.keys()].filter((at) => machines[at].student !== null);
-  for (const own of Map.groupBy(ofStudents, (at) => JSON.stringify([machines[at].student, names[at]])).values()) {
+  const names = machines.map(({ student, machine: { label } }) =>
+    label === null || label.toLowerCase() === student.toLowerCase() ? student : `${student} (${label})`,
+  );
+  for (const own of Map.groupBy(machines.keys(), (at) => names[at]).values()) {
     if (own.length === 1) continue;
     const details = distinctNames(
       own.map((at) => cpuName(machines[at].machine)),
-      own.map((at) => origins[at]),
+      own.map((at) => ({ path: [...machines[at].files][0], records: machines[at].records })),
     );
     for (const [nth, at] of own.entries()) names[at] += ` (${details[nth]})`;
   }
-  // A course platform's number tells namesakes apart.
-  for (const namesakes of Map.groupBy(ofStudents, (at) => names[at]).values())
-    if (namesakes.length > 1)
-      for (const at of namesakes) names[at] = `${names[at]} ${machines[at].student?.id}`.trimEnd();
-  return distinctNames(names, origins);
+  return names;
 }
 
 /** Returns a name such as `AMD EPYC, 2 CPUs, virtual (kvm)` for each kind. */

@@ -1,4 +1,6 @@
 /** Machines whose times are far from the others', and what their records have that the others' have not. */
+import { roundTripPhrase } from '../../results/text/distance-text.ts';
+import { isSameDistance } from '../../stats/distances.ts';
 import { median } from '../../stats/median.ts';
 import type { Machine } from './collection.ts';
 import type { Column } from './columns.ts';
@@ -40,7 +42,11 @@ export function findOutliers({ groups }: Summary): Outlier[] {
   return outliers
     .map((outlier) => ({
       ...outlier,
-      reasons: [...rareTraits(outlier, unusual), ...codeReason(outlier, unusual, columns)],
+      reasons: [
+        ...distanceReason(outlier, unusual),
+        ...rareTraits(outlier, unusual),
+        ...codeReason(outlier, unusual, columns),
+      ],
     }))
     .sort((a, b) => Number(b.differsThroughout) - Number(a.differsThroughout) || factorOf(b) - factorOf(a));
 }
@@ -84,6 +90,13 @@ function haveOneDirection(deviations: readonly Deviation[]): boolean {
 
 function factorOf({ ratio }: Pick<Deviation, 'ratio'>): number {
   return Math.max(ratio, 1 / ratio);
+}
+
+/** The distance between a virtual machine's CPUs is a reason if no usual machine had it. */
+function distanceReason({ machine, deviations: [{ peers }] }: Unexplained, unusual: ReadonlySet<Machine>): string[] {
+  const usual = peers.filter((peer) => !unusual.has(peer)).flatMap(({ roundTripsNs }) => roundTripsNs);
+  const ownNs = machine.roundTripsNs.find((ns) => !usual.some((other) => isSameDistance(ns, other)));
+  return usual.length > 0 && ownNs !== undefined ? [roundTripPhrase([ownNs])] : [];
 }
 
 /**

@@ -1,8 +1,10 @@
-/** Holds runs back until the other runs of their machine are read, so that all are merged at one distance between its CPUs. */
-import type { AnyRun, LabResult } from '../../results/format/schema.ts';
-import { atDistance, labsAtOneDistance, reportedRoundTripNs } from '../../results/values/trials-at-distance.ts';
-import type { Origin } from './origin.ts';
-import { identitiesAmong, sourceOf } from './same-machine.ts';
+/** Holds runs back until the other runs of their machine are read, so that those at its usual distance between the CPUs count. */
+import type { LabResult } from '../../results/format/schema.ts';
+import { reportedRoundTrips } from '../../results/values/trials-at-distance.ts';
+import { runsAt } from '../common-distance.ts';
+import { labLabel } from '../lab-label.ts';
+import { rowKey } from './collection.ts';
+import type { Origin } from './students.ts';
 
 /** Thousands of whole runs would not fit in memory. */
 const MAX_RUNS = 100;
@@ -13,8 +15,8 @@ interface HandedRun {
 }
 
 interface PlacedRun extends HandedRun {
-  /** The run at the distance of its machine, where it may have no trials. */
-  readonly merged: LabResult;
+  /** The run as it is merged with the others of its machine; `null` if it is at another distance. */
+  readonly merged: LabResult | null;
 }
 
 export class RunBatch {
@@ -22,7 +24,7 @@ export class RunBatch {
   /** A machine's lab keeps the distance of an earlier batch. */
   readonly #chosenNs = new Map<string, number | undefined>();
 
-  add(record: AnyRun, origin: Origin): void {
+  add(record: LabResult, origin: Origin): void {
     this.#runs.push({ record, origin });
   }
 
@@ -30,19 +32,15 @@ export class RunBatch {
     return this.#runs.length >= MAX_RUNS;
   }
 
-  /** Removes all runs, and returns them in their order. */
+  /** Removes all runs. */
   take(): PlacedRun[] {
-    const runs = this.#runs
-      .splice(0)
-      .map((run) => ({ ...run, merged: run.record, source: sourceOf(run.record, run.origin) }));
-    const identityOf = identitiesAmong(runs.map(({ source }) => source));
-    for (const [machine, own] of Map.groupBy(runs, ({ source }) => identityOf(source)))
-      for (const [at, record] of labsAtOneDistance(own.map((run) => run.record)).entries()) {
-        const key = machine + record.lab.name;
-        const ns = this.#chosenNs.get(key) ?? reportedRoundTripNs(record);
-        this.#chosenNs.set(key, ns);
-        own[at].merged = ns === undefined ? record : atDistance(record, ns);
-      }
-    return runs;
+    const labs = Map.groupBy(this.#runs.splice(0), ({ record, origin }) => rowKey(record, origin) + labLabel(record));
+    return [...labs].flatMap(([key, runs]) => {
+      const records = runs.map(({ record }) => record);
+      const ns = this.#chosenNs.get(key) ?? reportedRoundTrips(records).at(0);
+      this.#chosenNs.set(key, ns);
+      const merged = new Map(runsAt(records, ns).map((run) => [run.runId, run]));
+      return runs.map((run) => ({ ...run, merged: merged.get(run.record.runId) ?? null }));
+    });
   }
 }

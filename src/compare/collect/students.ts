@@ -1,152 +1,95 @@
-/** Finds the students of a class that has a folder, an archive or a file for each. */
+/** Who has handed in a file. Each entry of a folder or archive that the teacher names is one student. */
 import { basename } from 'node:path';
-import { type Member, studentsAmong } from './namesakes.ts';
-import { chosenParts, type Origin, originOf, platformStudent, REPORTS_FOLDER } from './origin.ts';
+import { setImmediate } from 'node:timers/promises';
+import type { ResultFile } from '../../results/format/read-result.ts';
+import { handedIn, TAR } from './handed-in.ts';
+import { commonRoot, partsBelow } from './paths.ts';
 
-type Parts = readonly string[];
-
-/** A run that was handed in. */
-export interface RunFile {
+/** A file among those that were handed in. */
+export interface Origin {
   readonly path: string;
-  readonly lab: string;
-  readonly runId: string;
-  /** Equal for the runs of one machine. */
-  readonly host: string;
+  /** Below the folder that contains all files, with `/`. */
+  readonly file: string;
+  readonly student: string;
+  /** It is an entry by itself, and no platform has named it. It may be the teacher's own, such as a list of grades. */
+  readonly isLoose: boolean;
 }
 
-/** What people have named in the path of a file. */
-interface ChosenPath {
-  readonly folders: Parts;
-  /** The folders, and then the file itself unless crosscore named it. */
-  readonly parts: Parts;
+interface Entry extends Pick<Origin, 'student' | 'isLoose'> {
+  /** The platform's number, which tells namesakes apart. Empty without one. */
+  readonly id: string;
 }
 
-type PlacedRun = RunFile & ChosenPath;
+const ARCHIVE = new RegExp(`${TAR.source}|\\.(?:zip|7z|rar)$`, 'i');
+const EXTENSIONS = new RegExp(`${TAR.source}|(?:\\.(?:json|gz|zip|7z|rar|txt|html?))+$`, 'i');
+/** What a browser adds to a file's name. */
+const SECOND_DOWNLOAD = / ?\(\d+\)$/;
 
-/** A folder, archive or file that is one student's. */
-interface Entry {
-  readonly parts: Parts;
-  /** At least one. */
-  readonly runs: readonly PlacedRun[];
-}
-
-export interface Layout {
-  /** All runs are in one person's `reports` folder. */
-  readonly isOnePerson: boolean;
-  /** A file without runs, such as a list of grades, is not a student, but it may lie in a student's folder. */
-  originOf(path: string): Origin;
-}
-
-/** @param root - the folder that contains all files. */
-export function layoutOf(runFiles: readonly RunFile[], root: string): Layout {
-  const labs = [...new Set(runFiles.map(({ lab }) => lab))];
-  const origins = runFiles.map(({ path }) => originOf(path, root));
-  const runs = runFiles.map((run, at) => ({ ...run, ...chosenPath(origins[at], labs) }));
-  const entries = findEntries(runs, 0);
-  const isOnePerson = isReportsFolder(origins, labs, root);
-  if (isOnePerson || entries.length < 2) return { isOnePerson, originOf: (path) => originOf(path, root) };
-
-  const wrapper = sharedStart(entries.map(({ parts }) => parts));
-  const names = nameEntries(entries, wrapper.length);
-  const groups = new Set(entries.flatMap(({ parts }) => startsOf(parts).slice(0, -1)));
-  const withinClass = (parts: Parts): string => withoutStart(parts, wrapper).join('/');
-  const findMember = (origin: Origin): Member | undefined => {
-    const { student } = origin;
-    if (student !== null) return { group: withinClass(downloadFolder(origin, labs)), entry: student.name, student };
-    const { folders, parts } = chosenPath(origin, labs);
-    const depth = startsOf(parts).findIndex((start) => !groups.has(start)) + 1;
-    const entry = depth === 0 ? parts : parts.slice(0, depth);
-    // A folder without runs belongs to someone who has handed in nothing usable.
-    const isFolder = depth > 0 && depth <= folders.length;
-    const name = names.get(entry.join('/')) ?? (isFolder ? withinClass(entry) : undefined);
-    if (!name) return undefined;
-    return { group: withinClass(entry.slice(0, -1)), entry: entry[entry.length - 1], student: { name, id: '' } };
-  };
-  const identify = studentsAmong(
-    runFiles.flatMap((run, at) => {
-      const member = findMember(origins[at]);
-      return member ? { ...run, member } : [];
-    }),
-  );
-  return {
-    isOnePerson,
-    originOf(path) {
-      const origin = originOf(path, root);
-      const member = findMember(origin);
-      return member ? { ...origin, student: identify(member) } : origin;
-    },
-  };
-}
-
-/** Returns the folder or archive in which a course platform has named a file or its folder. */
-function downloadFolder({ file }: Origin, labs: readonly string[]): Parts {
-  const parts = file.split('/');
-  const named = parts.findIndex((part) => platformStudent(part) !== null);
-  return chosenParts(parts.slice(0, Math.max(0, named)), labs);
-}
-
-/** Each entry of a folder is one student, unless it has runs of one lab under two names. Then each of its parts is judged in the same way. */
-function findEntries(runs: readonly PlacedRun[], depth: number): Entry[] {
-  return [...Map.groupBy(runs, ({ parts }) => parts.at(depth))].flatMap(([name, own]) =>
-    name !== undefined && hasLabUnderTwoNames(own)
-      ? findEntries(own, depth + 1)
-      : { parts: own[0].parts.slice(0, depth + 1), runs: own },
-  );
-}
-
-/** The names may differ at any depth, since a group can lie within further folders. A copy of a run is no second run. */
-function hasLabUnderTwoNames(runs: readonly PlacedRun[]): boolean {
-  return [...Map.groupBy(runs, ({ lab }) => lab).values()].some((own) => {
-    const paths = new Set(own.map(({ parts }) => parts.join('/')));
-    return paths.size > 1 && own.some(({ runId }) => runId !== own[0].runId);
-  });
-}
+/** A folder, or the start of a file name: Anna Müller_4711_assignsubmission_file. The default group has no number. */
+const MOODLE = /^(.+?)(?:_(\d+))?_assignsubmission_/;
+const CANVAS = [
+  // With anonymous grading: LATE_anon_Xy3k9_80123_run.json
+  /^(?:LATE_)?(anon_([A-Za-z\d]{5}))_(?:\d+_|(?:text|link)\.html$)/,
+  // mulleranna_LATE_4711_80123_run.json, and mulleranna_4711_text.html for a text entry. A name may contain _.
+  /^(.+?)_(?:LATE_)?(\d{3,})_(?:\d{3,}_|(?:text|link)\.html$)/i,
+];
+/** The folder in which Gradescope's export has a folder `submission_<id>` for each student. */
+const GRADESCOPE_EXPORT = /^assignment_\d+_export$/;
 
 /**
- * Returns the students' names by the paths of their entries. A name is the path that all the student's runs share, because
- * the entry may be a group with one student, as in `late/eva`. It leaves out what several students have inside their entries.
+ * Returns a function for the origin of a file below one of the named paths. Equal names are one student, except that
+ * a platform's number stays on a name that it has given to several people in one download.
  */
-function nameEntries(entries: readonly Entry[], wrapperDepth: number): Map<string, string> {
-  const innerParts = entries.flatMap(({ parts, runs }) => [
-    ...new Set(runs.flatMap((run) => run.parts.slice(parts.length))),
-  ]);
-  const uses = Map.groupBy(innerParts, (part) => part);
-  return new Map(
-    entries.map(({ parts, runs }) => {
-      const shared = sharedStart(runs.map((run) => run.parts)).slice(parts.length);
-      const own = shared.filter((part) => uses.get(part)?.length === 1 && !parts.includes(part));
-      return [parts.join('/'), [...parts.slice(wrapperDepth), ...new Set(own)].join('/')];
-    }),
-  );
+export async function findOrigins(
+  paths: readonly string[],
+  signal: AbortSignal,
+): Promise<(path: string, named: string) => Origin> {
+  const root = commonRoot(paths);
+  const namesakes = new Set<string>();
+  const ids = new Map<string, string>();
+  for (const named of paths) {
+    const note = (path: string): void => {
+      const { student, id } = entryOf(path, named, root);
+      if (id === '') return;
+      // Files that are named one by one count as one download.
+      const key = JSON.stringify([path === named ? root : named, student]);
+      if ((ids.get(key) ?? id) !== id) namesakes.add(student);
+      ids.set(key, id);
+    };
+    for await (const { path } of handedIn(named, note, () => false)) note(path);
+    await setImmediate(undefined, { signal });
+  }
+  return (path, named) => {
+    const { student, id, isLoose } = entryOf(path, named, root);
+    const file = partsBelow(path, root).join('/');
+    return { path, file, student: namesakes.has(student) ? `${student} ${id}`.trimEnd() : student, isLoose };
+  };
 }
 
-function chosenPath({ file }: Origin, labs: readonly string[]): ChosenPath {
-  const parts = file.split('/');
-  const folders = chosenParts(parts.slice(0, -1), labs);
-  // The path of an empty folder ends in a slash.
-  return { folders, parts: parts.at(-1) === '' ? folders : chosenParts(parts, labs) };
+function entryOf(path: string, named: string, root: string): Entry {
+  const [name, ...below] = path === named ? [basename(path)] : withoutWrapper(partsBelow(path, named), named);
+  // Canvas has no folders, and that of a course may look like one of its files.
+  const isFile = below.length === 0 || ARCHIVE.test(name);
+  const match = [MOODLE, ...(isFile ? CANVAS : [])].map((form) => form.exec(name)).find(Boolean);
+  // macOS decomposes accents.
+  if (match) return { student: match[1].normalize(), id: match[2] ?? '', isLoose: false };
+  // Files that are named themselves may have one name in different folders.
+  const student = (path === named ? partsBelow(path, root).join('/') : name).replace(EXTENSIONS, '').normalize();
+  return { student, id: '', isLoose: below.length === 0 && !ARCHIVE.test(name) };
 }
 
-/** Returns `a`, `a/b` and `a/b/c` for the parts of `a/b/c`. */
-function startsOf(parts: Parts): string[] {
-  return parts.map((_, at) => parts.slice(0, at + 1).join('/'));
+/** A folder in an archive cannot be named, so `class.zip` stands for the folder `class` in it. */
+function withoutWrapper(parts: readonly string[], named: string): readonly string[] {
+  const below = (path: readonly string[], isWrapper: (name: string) => boolean): readonly string[] =>
+    path.length > 1 && isWrapper(path[0].normalize()) ? path.slice(1) : path;
+  const packed = ARCHIVE.test(named) ? basename(named).replace(EXTENSIONS, '').normalize() : undefined;
+  const inArchive = below(parts, (name) => name === packed);
+  return below(inArchive, (name) => GRADESCOPE_EXPORT.test(name));
 }
 
-/** Returns the parts that all paths begin with. */
-function sharedStart(paths: readonly Parts[]): Parts {
-  const first = paths.at(0) ?? [];
-  const end = first.findIndex((part, at) => paths.some((parts) => parts[at] !== part));
-  return end === -1 ? first : first.slice(0, end);
-}
-
-function withoutStart(parts: Parts, start: Parts): Parts {
-  return parts.slice(sharedStart([parts, start]).length);
-}
-
-/** A teacher may also call a folder `reports`, so it counts only if a lab has written to it. */
-function isReportsFolder(origins: readonly Origin[], labs: readonly string[], root: string): boolean {
-  const paths = origins.map(({ file }) => [basename(root), ...file.split('/')]);
-  const depth = sharedStart(paths.map((parts) => parts.slice(0, -1))).lastIndexOf(REPORTS_FOLDER);
-  const isFromLab = (parts: Parts): boolean => parts.length === 2 && chosenParts(parts, labs).length === 0;
-  return depth !== -1 && paths.some((parts) => isFromLab(parts.slice(depth + 1)));
+/** A file that still has its run's id as its name says nothing about its owner, so its `--label` names the student. */
+export function withLabelAsName(origin: Origin, { runs: [{ runId, machine }], suite }: ResultFile): Origin {
+  const name = basename(origin.path).replace(EXTENSIONS, '').replace(SECOND_DOWNLOAD, '');
+  const hasIdAsName = origin.isLoose && name === (suite?.suiteId ?? runId);
+  return hasIdAsName && machine.label !== null ? { ...origin, student: machine.label.normalize() } : origin;
 }

@@ -30,8 +30,14 @@ const CPUS: MachineColumn = {
   textOf: ({ machine }) => String(machine.topology.cpus),
 };
 
+const RUNS: MachineColumn = {
+  head: 'runs',
+  numberOf: ({ runIds }) => runIds.size,
+  textOf: ({ runIds }) => String(runIds.size),
+};
+
 export function timesTable({ title, columns }: ColumnGroup, machines: readonly Machine[]): TimesTable {
-  const all = [...(hasRoundTrips(machines) ? [ROUND_TRIPS] : []), CPUS, ...columns.map(timeColumn)];
+  const all = [...(hasRoundTrips(machines) ? [ROUND_TRIPS] : []), CPUS, RUNS, ...columns.map(timeColumn)];
   const names = machines.map((machine) => ({ name: markedName(machine) }));
   const shown = all.map(({ head, textOf }): ColumnValues => {
     return { head, values: machines.map(textOf).map((text) => (text === null ? null : { text })) };

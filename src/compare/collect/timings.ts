@@ -8,12 +8,12 @@ import { acrossRuns } from '../../results/values/case-value.ts';
 import { SCENARIO_LAB } from '../../results/values/function-views.ts';
 import { nsPerOp } from '../../results/values/value.ts';
 import { type Case, isOversubscribed, keyOf } from '../cases.ts';
+import { labLabel } from '../lab-label.ts';
 import { placementLabel, type Suitability, suitabilityOf } from '../main-case.ts';
 import { recommendedCells } from '../overview.ts';
 import { sweepKey } from '../thread-sweeps.ts';
 import { type Work, workOf } from '../workloads.ts';
 import type { CellFigures } from './figures.ts';
-import { labLabel } from './lab-label.ts';
 import { withoutSamples } from './shared-case.ts';
 import { codeOf } from './unusual-code.ts';
 
@@ -68,26 +68,12 @@ export class Timings {
       codes: new Set(),
       runs: new Map(),
     };
-    if (!isOversubscribed(cell, record)) timing.sweeps.add(sweepKey({ ...row, record }));
+    if (!isOversubscribed(cell, record)) timing.sweeps.add(lab + sweepKey({ ...row, record }));
     const code = codeOf([cell], record);
     if (code !== null) timing.codes.add(code);
     // As in `compare`, the first section of a cell counts.
     if (!timing.runs.has(record.runId)) timing.runs.set(record.runId, nsPerOp(cell, median));
     this.#byCell.set(id, timing);
-  }
-
-  /** Takes over the times of other runs of the same machine. */
-  merge(other: Timings): void {
-    for (const id of other.#excluded) this.#excluded.add(id);
-    for (const [id, theirs] of other.#byCell) {
-      const ours = this.#byCell.get(id) ?? theirs;
-      this.#byCell.set(id, {
-        ...ours,
-        sweeps: ours.sweeps.union(theirs.sweeps),
-        codes: ours.codes.union(theirs.codes),
-        runs: new Map([...ours.runs, ...theirs.runs]),
-      });
-    }
   }
 
   rankable(): Timing[] {

@@ -7,7 +7,7 @@ import { METHOD_FACT, METHOD_NOTICE } from '../../results/format/method.ts';
 import { exactDuration } from '../../results/text/param-text.ts';
 import { BACKEND_NAMES } from '../../results/text/series-style.ts';
 import { distinctDistances } from '../../results/values/trials-at-distance.ts';
-import { labDistanceNotes, otherDistanceNotes } from '../common-distance.ts';
+import { labDistanceNotes, leftOutRunsNote, otherDistanceNotes } from '../common-distance.ts';
 import { DIFFERS_MARK } from '../speed-table.ts';
 import { SHARED_COSTS } from '../words.ts';
 import type { Chart } from './charts.ts';
@@ -69,9 +69,20 @@ export function figureText({ baseline, lines }: Pick<Chart, 'baseline' | 'lines'
   return { text: (value) => `${number(value)} ${unit}`, mark, divisor, unit, number };
 }
 
-export function markedName({ name, isBusy, conditions }: Machine): string {
-  const marks = [...(isBusy ? ['busy'] : []), ...conditions];
-  return marks.length > 0 ? `${name} (${marks.join(', ')})` : name;
+export function markedName({ name, isBusy, marks }: Machine): string {
+  const all = [...(isBusy ? ['busy'] : []), ...marks];
+  return all.length > 0 ? `${name} (${all.join(', ')})` : name;
+}
+
+/** Returns a sentence for each set of files that have a run in common, but not the student. */
+export function sharedRunSentences(collection: Collection): string[] {
+  const sentences = collection.sharedRuns().map((copies) => {
+    const students = listed(copies.map(({ student, file }) => `${student} (${file})`));
+    const areEqual = copies.every(({ digest }) => digest === copies[0].digest);
+    return `${students} handed in the same run${areEqual ? '' : ', with different values'}.`;
+  });
+  // The runs of a suite share their files.
+  return [...new Set(sentences)];
 }
 
 export const ROUND_TRIP_HEAD = 'core-to-core round trip';
@@ -89,7 +100,13 @@ export function roundTripText({ roundTripsNs }: Machine): string {
 export function summaryNotes({ machines, groups }: Summary, { methods, excluded }: Collection): string[] {
   const busy = machines.filter(({ isBusy }) => isBusy).length;
   const columns = groups.flatMap((group) => group.columns);
+  const [student, ...otherStudents] = new Set(machines.map((machine) => machine.student));
+  const hasFolderOfRuns =
+    new Set(machines.flatMap(({ files }) => [...files].filter((file) => file.includes('/')))).size > 1;
   return [
+    otherStudents.length === 0 &&
+      hasFolderOfRuns &&
+      `All runs count as those of one student, ${student}. If that is a folder or archive with several students, name it on the command line.`,
     columns.some(({ withOtherCode }) => withOtherCode.length > 0) &&
       `${DIFFERS_MARK}: measured with different code than the unmarked times of its column.`,
     busy > 0 &&
@@ -101,9 +118,10 @@ export function summaryNotes({ machines, groups }: Summary, { methods, excluded 
     ...(groups.length > 0 ? [] : machines.filter((one) => hasRoundTrips([one]))).map(
       (one) => `The values of ${one.name} are for a ${ROUND_TRIP_HEAD} of ${roundTripText(one)}.`,
     ),
-    ...machines.flatMap(({ records, name }) => [
+    ...machines.flatMap(({ records, name, otherRoundTripsNs }) => [
       ...labDistanceNotes(records, name),
       ...otherDistanceNotes(records, name),
+      ...leftOutRunsNote(otherRoundTripsNs, name),
     ]),
     ...[...excluded].map(
       ([reason, titles]) =>

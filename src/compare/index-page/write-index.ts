@@ -9,7 +9,7 @@ import { scriptOf } from '../../io/html/page-script.ts';
 import { moment } from '../../io/moment.ts';
 import { writePage } from '../../io/write-page.ts';
 import { reportPath } from '../../report/page/write-report.ts';
-import { commonRoot } from '../collect/origin.ts';
+import { commonRoot } from '../collect/paths.ts';
 import { distinctNames } from '../names.ts';
 import type { Digest } from './digest.ts';
 import { CONTENTS_ID, type Contents, readFolder } from './read-folder.ts';

@@ -2,8 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readResult } from '../../results/format/read-result.ts';
 import { InvalidResult, readResultFile } from '../../results/format/result-file.ts';
-import type { LabResult, StoredRun } from '../../results/format/schema.ts';
-import { atOneDistance } from '../../results/values/trials-at-distance.ts';
+import type { LabResult } from '../../results/format/schema.ts';
 
 /** Runs have ids that sort by time. */
 const RUN = /^[0-9A-Z]{26}\.json$/;
@@ -14,11 +13,11 @@ export function* resultsAfter(folder: string, moment: string): Generator<LabResu
   for (const name of names.sort().reverse()) {
     const record = readable(join(folder, name));
     if (record && record.startedAt <= moment) return;
-    if (record) yield atOneDistance(record);
+    if (record) yield record;
   }
 }
 
-function readable(path: string): StoredRun | null {
+function readable(path: string): LabResult | null {
   try {
     return readResult(readResultFile(path));
   } catch (error) {

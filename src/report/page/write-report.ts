@@ -6,7 +6,7 @@ import { writeMarked } from '../../io/write.ts';
 import { writePage } from '../../io/write-page.ts';
 import { readResults } from '../../results/format/read-result.ts';
 import { InvalidResult, readResultFile } from '../../results/format/result-file.ts';
-import type { AnyRun, LabResult, StoredRun } from '../../results/format/schema.ts';
+import type { AnyRun, LabResult } from '../../results/format/schema.ts';
 import { SUITE_SCHEMA_NAME, type SuiteResult } from '../../results/format/suite-result.ts';
 import { atOneDistance, labsAtOneDistance } from '../../results/values/trials-at-distance.ts';
 import { cellValues } from '../../results/values/value.ts';
@@ -66,7 +66,7 @@ async function writeSuite(path: string, suite: SuiteResult, source: PageSource):
   if (errors.length > 0) throw errors[0];
 }
 
-function contentOf(bytes: Buffer): StoredRun | SuiteResult<StoredRun> {
+function contentOf(bytes: Buffer): LabResult | SuiteResult {
   const { runs, suite } = readResults(bytes);
   return suite ?? runs[0];
 }

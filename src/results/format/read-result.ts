@@ -1,5 +1,6 @@
+import { atOneDistance, labsAtOneDistance } from '../values/trials-at-distance.ts';
 import { InvalidResult, parseResult, validResult } from './result-file.ts';
-import { labResult, SCHEMA_NAME, SCHEMA_VERSION, type StoredRun } from './schema.ts';
+import { type LabResult, labResult, SCHEMA_NAME, SCHEMA_VERSION } from './schema.ts';
 import { SUITE_SCHEMA_NAME, SUITE_SCHEMA_VERSION, type SuiteResult, suiteResult } from './suite-result.ts';
 import { upgradeRun, withWholeOverview } from './upgrade-run.ts';
 
@@ -10,20 +11,21 @@ const MAX_RUNS = 1000;
 
 /**
  * Parse and validate the text of a lab's result file, or its bytes in any encoding of `decodeText`. Any 1.x or 2.x is
- * accepted, and unknown keys are kept.
+ * accepted, and unknown keys are kept. The run gets its distance between the CPUs here, so that it has the same values
+ * in every command. `withAllTrials` returns it as it is stored.
  *
  * @throws InvalidResult naming the first key that is wrong, the version that is too new, or the limit that is passed.
  */
-export function readResult(content: string | Buffer): StoredRun {
+export function readResult(content: string | Buffer): LabResult {
   return validRun(parseResult(content, { [SCHEMA_NAME]: SCHEMA_VERSION }, 'a lab'));
 }
 
 /** What a result file holds. */
 export interface ResultFile {
   /** At least one. */
-  readonly runs: readonly StoredRun[];
+  readonly runs: readonly LabResult[];
   /** `null`: the file of a single lab. */
-  readonly suite: SuiteResult<StoredRun> | null;
+  readonly suite: SuiteResult | null;
 }
 
 /** As `readResult`, for the file of a lab or of a suite. */
@@ -34,14 +36,14 @@ export function readResults(content: string | Buffer): ResultFile {
   requireFew(value.runs, MAX_RUNS, 'runs');
   if (Array.isArray(value.runs)) for (const [at, run] of value.runs.entries()) requireFewTrials(run, `runs[${at}].`);
   const stored = Array.isArray(value.runs) ? { ...value, runs: value.runs.map(withWholeOverview) } : value;
-  const suite = validResult(stored, suiteResult) as SuiteResult<StoredRun>;
-  const runs = suite.runs.map(upgradeRun);
+  const suite = validResult(stored, suiteResult) as SuiteResult;
+  const runs = labsAtOneDistance(suite.runs.map(upgradeRun));
   return { runs, suite: { ...suite, runs } };
 }
 
-function validRun(value: Record<string, unknown>): StoredRun {
+function validRun(value: Record<string, unknown>): LabResult {
   requireFewTrials(value, '');
-  return upgradeRun(validResult(withWholeOverview(value), labResult) as StoredRun);
+  return atOneDistance(upgradeRun(validResult(withWholeOverview(value), labResult) as LabResult));
 }
 
 function requireFew(list: unknown, max: number, things: string): void {

@@ -1,12 +1,12 @@
 /** Gives the cases and trials of an old run the fields that its version did not store. */
 
-import type { AnyRun, Cell, Trial } from './schema.ts';
+import type { Cell, RunFields, Trial } from './schema.ts';
 
 const UNAWAITED =
   'Its thenable was rejected or did not settle, and that version of the lab timed only the call that returns it. Measure it again.';
 
 /** Before 1.14, only its trials showed that a case had started workers. */
-export function upgradeCases(run: AnyRun): AnyRun {
+export function upgradeCases(run: RunFields): RunFields {
   // Before 2.0, such a row had a time. A warning named it, and from 1.14 on its cases had a mark too.
   const unawaitedRows = run.warnings.flatMap(({ code, evidence }) =>
     code === 'scenario/unawaited-thenable' ? evidence.subjects : [],

@@ -15,7 +15,7 @@ import {
   oldConclusionsAbout,
 } from './old-conclusions-schema.ts';
 import { validResult } from './result-file.ts';
-import type { AnyRun, Choice, Figure, Finding } from './schema.ts';
+import type { Choice, Figure, Finding, RunFields } from './schema.ts';
 import { adviceSentence, advisedCell, cellName } from './upgrade-advice.ts';
 
 const VERDICTS: Readonly<Record<OldClaim['verdict'], string>> = {
@@ -24,12 +24,12 @@ const VERDICTS: Readonly<Record<OldClaim['verdict'], string>> = {
   undecided: 'Undecided',
 };
 
-interface Old extends OldConclusions, Pick<AnyRun, 'headline' | 'overview'> {
+interface Old extends OldConclusions, Pick<RunFields, 'headline' | 'overview'> {
   readonly cells: Cells;
 }
 
 /** @throws InvalidResult if one of the old keys is malformed. */
-export function upgradeConclusions(run: AnyRun): AnyRun {
+export function upgradeConclusions(run: RunFields): RunFields {
   if (!run.schemaVersion.startsWith('1.') || !Object.keys(oldConclusions.shape).some((key) => key in run)) return run;
   const { headline, overview } = run;
   const cells = cellsOf(run);
@@ -37,7 +37,7 @@ export function upgradeConclusions(run: AnyRun): AnyRun {
   const choice = overview.choice ?? choiceFrom(old);
   const findings = findingsFrom(old, choice).map((finding) => withCaveats(finding, old.cells));
   const kept = Object.entries(run).filter(([key]) => !(key in oldConclusions.shape));
-  return { ...(Object.fromEntries(kept) as AnyRun), overview: { ...overview, findings, ...(choice && { choice }) } };
+  return { ...(Object.fromEntries(kept) as RunFields), overview: { ...overview, findings, ...(choice && { choice }) } };
 }
 
 function findingsFrom(old: Old, choice: Choice | undefined): Finding[] {

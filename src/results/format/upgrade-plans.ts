@@ -8,7 +8,7 @@ import { fixedParams, rolesOf, threadsOf } from '../values/case-roles.ts';
 import { siteOf } from '../values/case-site.ts';
 import { cpusOf } from '../values/usable-cpus.ts';
 import { crowdedId, ON_TWO_CPUS } from './crowded-section.ts';
-import type { AnyRun, Cell, LabResult, Section, SectionPlan } from './schema.ts';
+import type { Cell, LabResult, RunFields, Section, SectionPlan } from './schema.ts';
 
 const SIZED_TO_MACHINE: readonly string[] = [
   ...['threads', 'producers', 'consumers', 'waiters', 'seesAll'],
@@ -34,7 +34,7 @@ const MIN_INDEPENDENT_UNIT_NS = 10_000;
 
 const CALIBRATED_WORK: readonly string[] = ['insideNs', 'outsideNs', 'thinkNs', 'unitNs', 'workNs', 'fastUs'];
 
-export function upgradePlans(run: AnyRun): AnyRun {
+export function upgradePlans(run: RunFields): RunFields {
   const sections = run.sections.map((section) => {
     const plan = section.plan ?? inferPlan(section, run);
     return { ...section, plan: { ...plan, calibratedWork: plan.calibratedWork ?? CALIBRATED_WORK } };

@@ -4,11 +4,11 @@ import { usualPin } from '../../machine/placement/pin.ts';
 import type { Topology } from '../../machine/types.ts';
 import { tickMsOf } from '../caveats/coarse-timer.ts';
 import { isSimulated } from '../caveats/model-error.ts';
-import type { AnyRun } from './schema.ts';
+import type { RunFields } from './schema.ts';
 
 const NARROWING_FLAGS = ['--quick', '--threads', '--subjects', '--backend', '--section', '--budget'];
 
-export function upgradeRequest(run: AnyRun): AnyRun {
+export function upgradeRequest(run: RunFields): RunFields {
   if (run.request !== undefined) return run;
   const { command, config, environment, machine } = run;
   // The preset without other flags has the cases of most narrower runs, whatever those flags meant at the time.

@@ -1,13 +1,13 @@
 /**
  * Gives a run that was read from a file the fields that its version did not store. Only these steps know the history of the
- * format, so a field that `AnyRun` requires may be absent until its step has run.
+ * format, so a field that `RunFields` requires may be absent until its step has run.
  */
 
 import { armName } from '../../machine/environment/arm-names.ts';
 import { isDrawable } from '../caveats/cas-loops.ts';
 import { isSimulated } from '../caveats/model-error.ts';
 import { fastestControl } from '../values/pause-time.ts';
-import type { AnyRun } from './schema.ts';
+import type { RunFields } from './schema.ts';
 import { upgradeCases } from './upgrade-cases.ts';
 import { upgradeConclusions } from './upgrade-conclusions.ts';
 import { upgradeErrors } from './upgrade-errors.ts';
@@ -48,22 +48,22 @@ export function withWholeOverview(
 }
 
 /** @throws InvalidResult */
-export function upgradeRun(stored: AnyRun): AnyRun {
+export function upgradeRun(stored: RunFields): RunFields {
   return STEPS.reduce((run, step) => step(run), stored);
 }
 
-function isBefore(minor: number, { schemaVersion }: AnyRun): boolean {
+function isBefore(minor: number, { schemaVersion }: RunFields): boolean {
   return schemaVersion.startsWith('1.') && Number(schemaVersion.slice(2)) < minor;
 }
 
 /** Releases up to 0.2.0 stored only the lab's name. */
-function upgradeTitle(run: AnyRun): AnyRun {
+function upgradeTitle(run: RunFields): RunFields {
   const { lab } = run;
   return { ...run, lab: { ...lab, title: lab.title ?? `The ${lab.name} lab` } };
 }
 
 /** Releases up to 0.4.0 stored an Arm core's part number as the processor's name, and left it out of the profile. */
-function upgradeMachine(run: AnyRun): AnyRun {
+function upgradeMachine(run: RunFields): RunFields {
   const { machine } = run;
   const { vendor, model } = machine.cpu;
   if (vendor === null || model === null || !/^0x[\da-f]+$/.test(model)) return run;
@@ -77,7 +77,7 @@ function upgradeMachine(run: AnyRun): AnyRun {
  * Files before 1.4 name no method. Release 0.7.0 measured by method 3, but stored 2. Earlier builds of that version, which
  * wrote format 1.5, did use 2.
  */
-function upgradeMethod(run: AnyRun): AnyRun {
+function upgradeMethod(run: RunFields): RunFields {
   const { config, lab, schemaVersion } = run;
   if (config.method === undefined && !isSimulated(run)) return { ...run, config: { ...config, method: 1 } };
   const isWrong = config.method === 2 && lab.version === '0.7.0' && schemaVersion === '1.6';
@@ -85,19 +85,19 @@ function upgradeMethod(run: AnyRun): AnyRun {
 }
 
 /** Before 1.12, a pause in WebAssembly was a fixed number of loads, whose time follows from the arithmetic control. */
-function upgradePauses(run: AnyRun): AnyRun {
+function upgradePauses(run: RunFields): RunFields {
   const aluNs = fastestControl(run, 'alu');
   if (!isBefore(12, run) || aluNs === undefined) return run;
   return { ...run, estimatedPauseNs: { wasm: FIXED_PAUSE_ALU_STEPS * aluNs } };
 }
 
 /** Before 1.13, a run took no account of the distance between its CPUs. */
-function upgradeDistances(run: AnyRun): AnyRun {
+function upgradeDistances(run: RunFields): RunFields {
   return isBefore(13, run) ? { ...run, mixesDistances: true } : run;
 }
 
 /** Before 1.4, only the wording of a section's law said that it is a + b/k. */
-function upgradeLaws(run: AnyRun): AnyRun {
+function upgradeLaws(run: RunFields): RunFields {
   const sections = run.sections.map((section) =>
     /b\s*\/\s*k/.test(section.law ?? '') ? { fitsInverseLaw: true, ...section } : section,
   );
@@ -105,7 +105,7 @@ function upgradeLaws(run: AnyRun): AnyRun {
 }
 
 /** Release 0.8.0 stored a diagram of a CAS loop that never fails, which the simulator cannot draw truthfully. */
-function upgradeDiagrams(run: AnyRun): AnyRun {
+function upgradeDiagrams(run: RunFields): RunFields {
   const { traffic } = run;
   if (traffic === undefined) return run;
   return { ...run, traffic: { ...traffic, diagrams: traffic.diagrams.filter(({ cell }) => isDrawable(run, cell)) } };

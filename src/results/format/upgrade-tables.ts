@@ -9,7 +9,7 @@ import { betterOf, commonQuantity, speedOfFigure } from '../values/table-values.
 import { isPlausibleNs } from '../values/trial-score.ts';
 import { atOneDistance, withAllTrials } from '../values/trials-at-distance.ts';
 import { cellValues, nsPerOp, valuesByBlock } from '../values/value.ts';
-import type { AnyRun, Cell, OverviewTable, StoredTable, TableColumn, TableValue } from './schema.ts';
+import type { Cell, OverviewTable, RunFields, StoredTable, TableColumn, TableValue } from './schema.ts';
 
 /** Another version may have estimated a stored value slightly differently. */
 const MAX_STORED_ERROR = 1.25;
@@ -36,7 +36,7 @@ const SPEED_QUANTITIES: ReadonlyMap<string, string> = new Map([
 type Values = readonly (TableValue | null)[];
 type Cases = ReadonlyMap<string, Cell>;
 
-export function upgradeTables(run: AnyRun): AnyRun {
+export function upgradeTables(run: RunFields): RunFields {
   let readings: Cases[] | undefined;
   const upgrade = (table: StoredTable): OverviewTable => {
     if (hasNumbers(table)) return table;
@@ -54,8 +54,8 @@ function hasNumbers(table: StoredTable): table is OverviewTable {
 }
 
 /** Returns each set of cases that a table may show: those of the run, or those of one function of a user's scenario. */
-function readingsOf(run: AnyRun): Cases[] {
-  const record: AnyRun = run.mixesDistances ? withAllTrials(run) : atOneDistance(run);
+function readingsOf(run: RunFields): Cases[] {
+  const record: RunFields = run.mixesDistances ? withAllTrials(run) : atOneDistance(run);
   const views = functionViews(record).map((view) => view.record);
   return [...views, record].map(({ cells }) => new Map(cells.map((cell) => [cell.id, cell])));
 }

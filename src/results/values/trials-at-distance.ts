@@ -13,7 +13,7 @@ import {
 } from '../../stats/distances.ts';
 import { median } from '../../stats/median.ts';
 import { sum } from '../../stats/sum.ts';
-import type { AnyRun, Cell, LabResult, Selection, StoredRun, Trial } from '../format/schema.ts';
+import type { AnyRun, Cell, LabResult, RunFields, Selection, StoredRun, Trial } from '../format/schema.ts';
 import { isSeries } from '../format/series-trial.ts';
 import { usableCpus } from './usable-cpus.ts';
 import { failureOf } from './value.ts';
@@ -21,7 +21,8 @@ import { failureOf } from './value.ts';
 type Runs = readonly AnyRun[];
 
 /** Returns the run at the distance that covers most of its cases, unless one is selected already or it has only one. */
-export function atOneDistance(record: AnyRun): LabResult {
+export function atOneDistance(run: AnyRun): LabResult {
+  const record: RunFields = run;
   if (record.distance || roundTripsOf(record).length < 2) return record;
   return atDistance(
     record,
@@ -30,7 +31,8 @@ export function atOneDistance(record: AnyRun): LabResult {
 }
 
 /** Returns the run at the distance that has about this round trip. Cases without a trial there get no value. */
-export function atDistance(record: AnyRun, wantedNs: number): LabResult {
+export function atDistance(run: AnyRun, wantedNs: number): LabResult {
+  const record: RunFields = run;
   const allNs = roundTripsOf(record);
   const roundTripNs = allNs.find((ns) => isSameDistance(ns, wantedNs)) ?? wantedNs;
   if (record.distance?.roundTripNs === roundTripNs) return record;
@@ -45,7 +47,7 @@ export function withAllTrials(record: AnyRun): StoredRun {
   return unselected(record);
 }
 
-function unselected(record: AnyRun): AnyRun {
+function unselected(record: RunFields): RunFields {
   const { distance, cells, ...rest } = record;
   if (distance === undefined) return record;
   return { ...rest, cells: cells.map(({ selection, ...cell }) => ({ ...cell, ...selection?.stored })) };
@@ -149,7 +151,7 @@ function distancesIn(record: AnyRun): Record<'likely' | 'certain', ReadonlyMap<T
 }
 
 /** A failure counts at any distance. */
-function dependsOnDistance(cell: Cell, record: LabResult): boolean {
+function dependsOnDistance(cell: Cell, record: RunFields): boolean {
   const isTimed = !cell.simulated && !cell.simulatedNetwork && failureOf(cell) === null;
   return isTimed && isCovered(cell, cell.startsWorkers ?? false, controlCpus(record), usableCpus(record));
 }

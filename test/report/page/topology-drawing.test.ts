@@ -5,11 +5,11 @@ import { type SyntheticExtras, syntheticFiles } from '../../../src/machine/topol
 import { readTopology } from '../../../src/machine/topology.ts';
 import { renderTopologyDrawing } from '../../../src/report/page/topology-drawing.ts';
 import { readResult } from '../../../src/results/format/read-result.ts';
-import type { AnyRun } from '../../../src/results/format/schema.ts';
+import type { RunFields } from '../../../src/results/format/schema.ts';
 import { type Placed, topologyTree, type Unit } from '../../../src/results/text/topology-tree.ts';
 import { sampleRecord } from '../../results/sample.ts';
 
-function recordOn(spec: string, extras?: SyntheticExtras): AnyRun {
+function recordOn(spec: string, extras?: SyntheticExtras): RunFields {
   const read = readFrom(syntheticFiles(spec, extras));
   const { topology, cpu } = describeMachine(readTopology(read, 'synthetic'), {}, read);
   const record = sampleRecord();

@@ -4,13 +4,13 @@ import { requestedNode } from '../../../src/results/caveats/placement-doubts.ts'
 import { trialP99s } from '../../../src/results/caveats/tail.ts';
 import { narrowingFlags } from '../../../src/results/format/narrowing.ts';
 import { readResult } from '../../../src/results/format/read-result.ts';
-import type { AnyRun } from '../../../src/results/format/schema.ts';
+import type { RunFields } from '../../../src/results/format/schema.ts';
 import { upgradeRun } from '../../../src/results/format/upgrade-run.ts';
 import { withoutOldConclusions } from '../../release/old-conclusions.ts';
 import { pathOf, readRecorded } from '../../release/releases.ts';
 import { sampleRecord } from '../sample.ts';
 
-const read = (release: string, name: string): AnyRun => readResult(readRecorded(pathOf(release, `results/${name}`)));
+const read = (release: string, name: string): RunFields => readResult(readRecorded(pathOf(release, `results/${name}`)));
 
 test('a run of 0.1.0 gets a title, a method, a plan for each case, and its share of lost additions', () => {
   const run = read('0.1.0', 'counters.json');
@@ -45,7 +45,7 @@ test('a case gets its NUMA node from its id, and an open loop its p99 from its f
 
 test('a recent run is read as it is stored, apart from its conclusions', () => {
   const text = readRecorded(pathOf('0.15.0', 'results/counters.json.gz'));
-  const { overview: _stored, ...stored } = withoutOldConclusions(JSON.parse(text)) as AnyRun;
+  const { overview: _stored, ...stored } = withoutOldConclusions(JSON.parse(text)) as RunFields;
   const { overview: _read, ...run } = readResult(text);
   expect(run).toEqual(stored);
 });
