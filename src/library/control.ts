@@ -6,7 +6,7 @@ import { LINE_WORDS } from '../atomics/layout.ts';
 import type { i32, Words } from '../contract.ts';
 
 /** Increment it with any change to the layout or the meaning of shared words, those of the algorithms included. */
-export const LAYOUT_VERSION: i32 = 5;
+export const LAYOUT_VERSION: i32 = 6;
 
 // The first cache line is read by every call and written only by calls that wait.
 

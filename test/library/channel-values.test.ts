@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { encode, JSON_TEXT } from '../../src/library/channels/messages.ts';
+import { VALUES as ENCODED, encode } from '../../src/library/channels/messages.ts';
 import { type Channel, channel } from '../../src/library/index.ts';
 
 const SENDERS: Record<string, (into: Channel, message: unknown) => unknown> = {
@@ -113,16 +113,19 @@ describe.for(Object.entries(SENDERS))('%s', ([, send]) => {
     expect([error.message, 'cause' in error, { ...error }]).toEqual(['outer', false, { code: 'E' }]);
   });
 
-  test('runs a getter once', async () => {
+  test.for([
+    ['once', new Date(0), 1],
+    ['twice at most if the encoder gives up', new Map(), 2],
+  ] as const)('runs a getter %s', async ([, other, expected]) => {
     let reads = 0;
     const messages = channel();
     await send(messages, {
       get reads() {
         return ++reads;
       },
-      at: new Date(0),
+      other,
     });
-    expect([messages.receive(), reads]).toEqual([{ reads: 1, at: new Date(0) }, 1]);
+    expect([messages.receive(), reads]).toEqual([{ reads: expected, other }, expected]);
   });
 });
 
@@ -187,13 +190,57 @@ test('an invalid date stays one', () => {
 });
 
 test.for<[string, unknown, number]>([
-  ['plain data as JSON', { id: 1, tags: ['a', null] }, 26],
+  ['plain data', { id: 1, tags: ['a', null] }, 26],
+  ['a date and an undefined', { at: new Date(0), user: undefined }, 32],
+  ['an instance', new Account(), 20],
+  ['a table with its keys once', Array.from({ length: 5000 }, (_, identifier) => ({ identifier })), 31_000],
+  ['small integers', Array(10_000).fill(7), 10_010],
   ['a buffer as its bytes', { bytes: new Uint8Array(3000) }, 3100],
   ['a long string without escapes', { text: '"'.repeat(5000) }, 5100],
-])('a channel carries %s', ([, message, maxBytes]) => {
+])('a channel carries %s without a serializer', ([, message, maxBytes]) => {
   const { form, content } = encode(message);
-  expect((form & JSON_TEXT) !== 0).toBe(maxBytes < 100);
+  expect(form & ENCODED).toBe(ENCODED);
   expect(content.length).toBeLessThanOrEqual(maxBytes);
+});
+
+test('a full channel has about the size of its capacity, which is rounded up', () => {
+  const messages = channel({ capacity: 3000 });
+  while (messages.trySend({ id: 1 }));
+  expect([messages.capacity, channel({ capacity: 1 }).capacity]).toEqual([4096, 64]);
+  expect(messages.size / messages.capacity).toBeCloseTo(1, 1);
+});
+
+test('a channel reads through a proxy, in either format', () => {
+  for (const other of [1, new Set([1])])
+    expect(delivered(new Proxy({ list: new Proxy([1, 2], {}), other }, {}))).toEqual({ list: [1, 2], other });
+});
+
+test('a message that finds no room, or fails, leaves the later ones intact', async () => {
+  const messages = channel({ capacity: 512 });
+  let count = 0;
+  while (messages.trySend({ count })) count++;
+  const waiting = messages.sendAsync({ late: 'é', at: new Date(1) });
+  expect(messages.trySend({ lost: [1, 2, 3] })).toBe(false);
+  expect(() => messages.send({ inner: { text: 'x'.repeat(100) } })).toThrow(RangeError);
+  expect(() => messages.sendMany([{ lost: 1 }, { inner: { run() {} } }])).toThrow(TypeError);
+  expect(messages.receiveMany()).toEqual(Array.from({ length: count }, (_, count) => ({ count })));
+  await waiting;
+  messages.send({ inner: { text: 'x' } });
+  expect(messages.receiveMany()).toEqual([{ late: 'é', at: new Date(1) }, { inner: { text: 'x' } }]);
+});
+
+test('a batch is split where its next message does not fit, and its getters still run once', () => {
+  const messages = channel({ capacity: 2 ** 13 });
+  const lengths = [300, 1000, 10, 10, 1000, 0];
+  let reads = 0;
+  const message = (length: number) => ({
+    get text() {
+      reads++;
+      return 'x'.repeat(length);
+    },
+  });
+  messages.sendMany(lengths.map(message));
+  expect([messages.receiveMany(), reads]).toEqual([lengths.map((length) => ({ text: 'x'.repeat(length) })), 6]);
 });
 
 test.for([512, 2 ** 16])(

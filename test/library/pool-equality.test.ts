@@ -25,9 +25,9 @@ const ODDITIES: readonly Recipe[] = [
   (earlier) => earlier.at(-1),
   (earlier) => new Error('failed', { cause: earlier.at(-1) }),
   (earlier) => new Map([[earlier[0], new Set([earlier.at(-1)])]]),
-  (earlier) => ({
+  ({ length }) => ({
     get count() {
-      return earlier.push({});
+      return { length };
     },
   }),
   () => ({
@@ -36,7 +36,7 @@ const ODDITIES: readonly Recipe[] = [
     },
     second: 2,
   }),
-  (earlier) => Object.defineProperty([0], 0, { get: () => earlier.push({}) }),
+  ({ length }) => Object.defineProperty([0], 0, { get: () => ({ length }) }),
   () => Object.defineProperty({}, 'setter', { set() {}, enumerable: true }),
   () => Object.assign(new Array(3), { 1: 1 }),
   () => Object.assign(new Array(2), { 0: 1, name: 2 }),
@@ -106,6 +106,18 @@ test.for([
     expect(await outcomeOf(() => send([recipe([]), bulk]))).toBe(expected);
   });
   await fc.assert(arrivesEqual, { seed: 1, numRuns: 150, examples: ODDITIES.map((oddity) => [arrayOf([oddity])]) });
+});
+
+test.for<[string, unknown, number]>([
+  ['a small value', 0, 1],
+  ['a value that the encoder gives up on', new Map(), 2],
+  ['a value that is parked', BULK, 2],
+])('a getter of %s runs no more often in a call that waits', async ([, other, expected]) => {
+  for (const send of [(value: unknown) => workers.run(value, STRUCTURE), runBehindAnother]) {
+    const get = vi.fn();
+    await send([Object.defineProperty({}, 'field', { get, enumerable: true }), Array(200).fill(0), other]);
+    expect(get).toHaveBeenCalledTimes(expected);
+  }
 });
 
 test.for([

@@ -75,7 +75,7 @@ test('a pool measures its event loop once it has parked many arguments', async (
   const callMany = (argument: unknown) => Promise.all(rows(20).map(() => workers.run(argument, moduleOf('() => 1'))));
   await callMany(rows(20));
   expect(measure).not.toHaveBeenCalled();
-  await callMany(rows(300));
+  await callMany(rows(1000));
   expect(measure).toHaveBeenCalledOnce();
 });
 
@@ -85,7 +85,7 @@ test('a large call starts behind another without a turn of the event loop', asyn
   const signal = moduleOf('({ word }) => word && Atomics.store(word, 0, 1) + Atomics.notify(word, 0)');
   await workers.run({}, signal);
   const word = new Int32Array(new SharedArrayBuffer(4));
-  const results = [workers.run({}, signal), workers.run({ word, rows: rows(300) }, signal)];
+  const results = [workers.run({}, signal), workers.run({ word, rows: rows(1000) }, signal)];
   expect(Atomics.wait(word, 0, 0, TIMEOUT_MS / 2)).not.toBe('timed-out'); // pairs with the store in `signal`
   await Promise.all(results);
 });
@@ -93,7 +93,7 @@ test('a large call starts behind another without a turn of the event loop', asyn
 test('a call behind an endless one moves, with its argument as it was at the call', async () => {
   const { workers, calls } = poolWithSpares(2);
   workers.run(0, NEVER_ENDS).catch(() => {});
-  const argument = { id: 0, queue: channel(), bytes: Buffer.alloc(3, 7), rows: rows(300) };
+  const argument = { id: 0, queue: channel(), bytes: Buffer.alloc(3, 7), rows: rows(1000) };
   const results = rows(8).map(({ id }) => calls.run('default', Object.assign(argument, { id })));
   for (const [id, result] of ((await Promise.all(results)) as (typeof argument)[]).entries()) {
     expect([result.id, result.bytes, result.rows]).toStrictEqual([id, argument.bytes, argument.rows]);
@@ -122,9 +122,9 @@ test('getters and transfers take effect once, and a deep value is not deserializ
   const moved = new ArrayBuffer(8);
   const values = [
     [],
-    [rows(300), Object.defineProperty({}, 'field', { get, enumerable: true })],
-    transfer([rows(300), moved], [moved]),
-    [rows(300), rows(2500).reduce<unknown>((inner) => [inner], 0)],
+    [rows(1000), Object.defineProperty({}, 'field', { get, enumerable: true })],
+    transfer([rows(1000), moved], [moved]),
+    [rows(1000), rows(2500).reduce<unknown>((inner) => [inner], 0)],
   ];
   const lengths = await Promise.all(values.map((value) => workers.run(value, moduleOf('(list) => list.length'))));
   expect([lengths, get.mock.calls.length, moved.byteLength]).toEqual([[0, 2, 2, 2], 1, 0]);
@@ -137,7 +137,7 @@ test('the arguments of aborted calls do not pile up behind a task that never end
   using post = vi.spyOn(ValuePort.prototype, 'post');
   for (let call = 0; call < 10; call++) {
     const stop = new AbortController();
-    const result = workers.run(rows(300), NEVER_ENDS, { signal: stop.signal });
+    const result = workers.run(rows(1000), NEVER_ENDS, { signal: stop.signal });
     stop.abort('stopped');
     await expect(result).rejects.toBe('stopped');
   }

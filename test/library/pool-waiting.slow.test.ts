@@ -4,10 +4,9 @@ import { once } from 'node:events';
 import { MessageChannel } from 'node:worker_threads';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { channel, open, pool, transfer } from '../../src/library/index.ts';
-import { Encoded } from '../../src/library/pool/pool-encoding.ts';
 import { ValuePort } from '../../src/library/pool/pool-port.ts';
 import { SparePolicy } from '../../src/library/pool/pool-spares.ts';
-import { Parked, Posted, parcelOf, type Unpacked } from '../../src/library/pool/pool-values.ts';
+import { Encoded, Parked, Posted, parcelOf, type Unpacked } from '../../src/library/pool/pool-values.ts';
 import { copyToWait } from '../../src/library/pool/pool-waiting.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 import type * as Calls from './pool/calls.ts';
@@ -26,7 +25,9 @@ function busyPool() {
 
 function formOf(value: unknown, pendingCalls = 1): unknown {
   const target = { keepsBuffers: false };
-  const copy = copyToWait(parcelOf(value, target) as Unpacked, target, pendingCalls, new SparePolicy(1));
+  const parcel = parcelOf(value, target);
+  if (parcel instanceof Encoded) return Encoded;
+  const copy = copyToWait(parcel as Unpacked, target, pendingCalls, new SparePolicy(1));
   if (copy instanceof Parked) copy.port.close();
   return copy.constructor;
 }
@@ -52,7 +53,7 @@ test('the size of an argument decides how it waits, wherever its bulk is', () =>
     transfer(moved, [moved.buffer]),
   ];
   for (const value of cheap) expect(formOf(value)).toBe(Posted);
-  expect(formOf(rows(200), 100_000)).toBe(Posted);
+  expect(formOf(rows(1000), 100_000)).toBe(Posted);
 });
 
 test.for([20, 100, 1000])('%i rows are read at the call, and not deserialized by the caller', async (count) => {

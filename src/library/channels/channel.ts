@@ -38,7 +38,7 @@ import {
 import { encodeMany, encodeRow } from './message-batches.ts';
 import { Records } from './message-records.ts';
 import { fieldRows } from './message-rows.ts';
-import { copyEncoded, type Encoded, encode, messageCount } from './messages.ts';
+import { copyEncoded, discard, type Encoded, encode, messageCount } from './messages.ts';
 
 export interface ChannelOptions extends QueueOptions {
   /**
@@ -141,9 +141,17 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
   /** Of calls that wait only for the receivers' lock. */
   readonly #unlocks = new Waiters(this, READY);
 
+  /** The size of the buffer in bytes, after rounding. `size / capacity` tells how full the channel is. */
+  get capacity(): number {
+    return 8 * this.#records.maxBytes;
+  }
+
   /** Send a message without waiting. Returns false if there is no room. */
   trySend(message: T): boolean {
-    return this.#sender.put(this.#encode(message));
+    const encoded = this.#encode(message);
+    if (this.#sender.put(encoded)) return true;
+    discard(encoded);
+    return false;
   }
 
   /**
@@ -357,10 +365,9 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
     if (records.length === 0) return Promise.resolve();
     let sent = 0;
     let sentBytes = 0;
-    const capacityBytes = 8 * this.#records.maxBytes;
     const putNext: PutAttempt = (isAtCall) => {
       // With a fast receiver, a batch of any length would find room and starve the event loop.
-      if (isAtCall && sentBytes >= capacityBytes) return undefined;
+      if (isAtCall && sentBytes >= this.capacity) return undefined;
       try {
         if (!this.#sender.put(records[batch.sent])) return undefined;
         batch.sent++;

@@ -1,13 +1,30 @@
 /**
  * Several messages in one record: a cell with their number, a row of cells for each (message-rows.ts), then their text.
  * Copying a string to or from shared memory costs a call into Node.js, which a batch makes only once.
+ *
+ * The row of a value in the library's format is one cell, with the offset at which the value begins.
  */
 import { types } from 'node:util';
 import type { i32 } from '../../contract.ts';
 import type { Copy } from '../values/copy.ts';
-import { JSON_ROWS, type RowFormat, STRING_ROWS } from './message-rows.ts';
-import { copyMessage } from './message-values.ts';
-import { BATCH, CELL_BYTES, type Encoded, encodeArray, encodeCopies, encodedBytes, encodeText } from './messages.ts';
+import { decoderOf } from '../values/decoder.ts';
+import { Encoder } from '../values/encoder.ts';
+import { type RowFormat, STRING_ROWS } from './message-rows.ts';
+import { copyMessage, ENCODER_RULES } from './message-values.ts';
+import {
+  BATCH,
+  CELL_BYTES,
+  copyEncoded,
+  type Encoded,
+  encode,
+  encodeArray,
+  encodeCopies,
+  encodedBytes,
+  encodeText,
+  NO_CELLS,
+  TEXT,
+  VALUES,
+} from './messages.ts';
 
 /** A received string is a slice of its batch's text and keeps all of that in memory, so batches stay small. */
 const MAX_BATCH_BYTES = 2 ** 15;
@@ -35,47 +52,83 @@ function createCells(count: number, width: i32): number[] {
  * @throws TypeError or RangeError if a message cannot be copied.
  */
 export function encodeMany(messages: readonly unknown[], declared: RowFormat | undefined, maxBytes: i32): Encoded[] {
-  const limit = Math.min(maxBytes, MAX_BATCH_BYTES);
   const records: Encoded[] = [];
-  if (declared) pack(messages, 0, messages.length, declared, limit, records);
-  else for (let at = 0; at < messages.length; ) at = packRun(messages, at, limit, records);
+  if (declared) pack(messages, 0, messages.length, declared, maxBytes, records);
+  else for (let at = 0; at < messages.length; ) at = packRun(messages, at, maxBytes, records);
   return records;
 }
 
 /** Packs the messages from `from` on that are of the same sort. Returns where they end. */
-function packRun(messages: readonly unknown[], from: number, limit: i32, records: Encoded[]): number {
+function packRun(messages: readonly unknown[], from: number, maxBytes: i32, records: Encoded[]): number {
   const first = messages[from];
   let end = from + 1;
   if (types.isTypedArray(first)) records.push(encodeArray(first));
   else if (typeof first === 'string') {
     while (end < messages.length && typeof messages[end] === 'string') end++;
-    pack(messages, from, end, STRING_ROWS, limit, records);
-  } else return packValues(messages, from, limit, records);
+    pack(messages, from, end, STRING_ROWS, maxBytes, records);
+  } else return packValues(messages, from, maxBytes, records);
   return end;
 }
 
 /** As `packRun`, for messages that are neither strings nor typed arrays. */
-function packValues(messages: readonly unknown[], from: number, limit: i32, records: Encoded[]): number {
-  const texts: string[] = [];
+function packValues(messages: readonly unknown[], from: number, maxBytes: i32, records: Encoded[]): number {
   const copies: Copy[] = [];
-  const flushTexts = (): void => pack(texts, 0, texts.length, JSON_ROWS, limit, records);
-  let end = from;
-  for (; end < messages.length && typeof messages[end] !== 'string' && !types.isTypedArray(messages[end]); end++) {
-    const copy = copyMessage(messages[end]);
-    const joinsCopies = typeof copy !== 'string' && isSmall(copy) && copies.length < MAX_SERIALIZED_COUNT;
-    if (!joinsCopies && copies.length > 0) packCopies(copies.splice(0), limit, records);
-    if (typeof copy === 'string') {
-      texts.push(copy);
-      continue;
+  const flushCopies = (): void => {
+    if (copies.length > 0) packCopies(copies.splice(0), maxBytes, records);
+  };
+  let at = from;
+  while (isValueAt(messages, at)) {
+    const { offsets, content, hasGivenUp } = encodeRun(messages, at, maxBytes);
+    at += offsets.length;
+    if (offsets.length > 0) {
+      flushCopies();
+      packEncoded(offsets, content, maxBytes, records);
     }
-    flushTexts();
-    texts.length = 0;
-    if (isSmall(copy)) copies.push(copy);
-    else records.push(encodeCopies([copy]));
+    if (!hasGivenUp) continue;
+    const copy = copyMessage(messages[at++]);
+    if (!isSmall(copy)) flushCopies();
+    copies.push(copy);
+    if (!isSmall(copy) || copies.length === MAX_SERIALIZED_COUNT) flushCopies();
   }
-  flushTexts();
-  if (copies.length > 0) packCopies(copies, limit, records);
-  return end;
+  flushCopies();
+  return at;
+}
+
+function isValueAt(messages: readonly unknown[], at: number): boolean {
+  const message = messages[at];
+  if (at >= messages.length || typeof message === 'string') return false;
+  return !(ArrayBuffer.isView(message) && types.isTypedArray(message));
+}
+
+/** Encodes the values from `from` on, until the record is long enough or the encoder gives up on one. */
+function encodeRun(
+  messages: readonly unknown[],
+  from: number,
+  maxBytes: i32,
+): { offsets: number[]; content: string; hasGivenUp: boolean } {
+  // A message's length is known only afterwards, so half of the record is left for the last one.
+  const enoughBytes = Math.min(maxBytes / 2, MAX_BATCH_BYTES);
+  const encoder = new Encoder(ENCODER_RULES);
+  const offsets: number[] = [];
+  let hasGivenUp = false;
+  for (let at = from; isValueAt(messages, at) && CELL_BYTES * offsets.length + encoder.length < enoughBytes; at++) {
+    const { offset } = encoder;
+    hasGivenUp = messages[at] === undefined || !encoder.add(messages[at]);
+    if (hasGivenUp) break;
+    offsets.push(offset);
+  }
+  return { offsets, content: encoder.takeText(), hasGivenUp };
+}
+
+function packEncoded(offsets: readonly number[], content: string, maxBytes: i32, records: Encoded[]): void {
+  const batch = { form: BATCH | TEXT | VALUES, cells: [offsets.length, ...offsets], content };
+  if (offsets.length === 1) records.push({ form: TEXT | VALUES, cells: NO_CELLS, content });
+  else if (encodedBytes(batch) <= maxBytes) records.push(batch);
+  else {
+    // Encoding the messages themselves again would run their getters twice.
+    const decoder = decoderOf(content);
+    for (const _ of offsets) records.push(copyEncoded(encode(decoder.next())));
+  }
 }
 
 /** Messages with a common buffer would go on sharing it if they were serialized together. */
@@ -83,9 +136,9 @@ function isSmall({ size, binaries }: Copy): boolean {
   return size <= MAX_SERIALIZED_FIELDS && binaries.length === 0;
 }
 
-function packCopies(copies: readonly Copy[], limit: i32, records: Encoded[]): void {
+function packCopies(copies: readonly Copy[], maxBytes: i32, records: Encoded[]): void {
   const record = encodeCopies(copies);
-  if (copies.length === 1 || encodedBytes(record) <= limit) records.push(record);
+  if (copies.length === 1 || encodedBytes(record) <= maxBytes) records.push(record);
   else for (const copy of copies) records.push(encodeCopies([copy]));
 }
 
@@ -94,9 +147,10 @@ function pack(
   from: number,
   end: number,
   rows: RowFormat,
-  limit: i32,
+  maxBytes: i32,
   into: Encoded[],
 ): void {
+  const limit = Math.min(maxBytes, MAX_BATCH_BYTES);
   const { form, width, write } = rows;
   const maxCount = Math.max(1, Math.floor((limit / CELL_BYTES - 1) / width));
   for (let first = from; first < end; ) {
@@ -115,7 +169,7 @@ function pack(
       text = longer;
     }
     // Alone, a text needs no cells, so it may be as long as in `send`.
-    const isLoneText = count === 1 && (rows === STRING_ROWS || rows === JSON_ROWS);
+    const isLoneText = count === 1 && rows === STRING_ROWS;
     into.push(isLoneText ? encodeText(form & ~BATCH, values[first] as string) : encodeText(form, text, cells));
     first += count;
   }

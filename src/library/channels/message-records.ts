@@ -11,7 +11,10 @@ import { copyArray } from '../../atomics/bulk-copy.ts';
 import type { i32, RecordRingSpec, Words } from '../../contract.ts';
 import { rangeError, typeError, withCode } from '../memory/errors.ts';
 import { typeName } from '../memory/quoted.ts';
-import { JSON_ROWS, type RowFormat, STRING_ROWS } from './message-rows.ts';
+import { Decoder } from '../values/decoder.ts';
+import { Encoder } from '../values/encoder.ts';
+import { type RecordMemory, recordMemoryOf } from '../values/encoding.ts';
+import { type RowFormat, STRING_ROWS } from './message-rows.ts';
 import { deserialize } from './message-values.ts';
 import {
   arrayNameOf,
@@ -22,8 +25,8 @@ import {
   type Encoded,
   encodedBytes,
   encodingOf,
-  JSON_TEXT,
   SERIALIZED,
+  VALUES,
   WIDE,
 } from './messages.ts';
 
@@ -37,6 +40,7 @@ export class Records {
   // `declare`: V8 treats a field as constant only if it is written once.
   declare private readonly ring: RecordRingSpec;
   declare private readonly words: Words;
+  declare private readonly memory: RecordMemory;
   declare private readonly bytes: Buffer;
   declare private readonly cells: Float64Array;
   declare private readonly forms: Words;
@@ -47,7 +51,8 @@ export class Records {
     this.maxBytes = ring.maxMessageBytes(words);
     this.ring = ring;
     this.words = words;
-    this.bytes = Buffer.from(words.buffer, words.byteOffset, words.byteLength);
+    this.memory = recordMemoryOf(words);
+    this.bytes = this.memory.bytes;
     this.cells = new Float64Array(words.buffer, words.byteOffset, words.length >> 1);
     this.forms = forms;
     this.declared = declared;
@@ -65,7 +70,8 @@ export class Records {
     const shared = this.cells;
     for (let i = 0, first = payload >> 1; i < cells.length; i++) shared[first + i] = cells[i];
     const at = 4 * payload + CELL_BYTES * cells.length;
-    if (typeof content !== 'string') copyArray(this.bytes, at, content);
+    if (content instanceof Encoder) content.moveTo(this.memory, at);
+    else if (typeof content !== 'string') copyArray(this.bytes, at, content);
     else if (content !== '') this.bytes.write(content, at, encodingOf(form));
     const messageBytes = encodedBytes(encoded);
     if (messageBytes + 1 < this.maxBytes) this.bytes[4 * payload + messageBytes] = form;
@@ -85,7 +91,7 @@ export class Records {
 
   /** The message of a record that is no batch. */
   readOne(payload: i32, form: i32): unknown {
-    return decode(form, this.bytes, 4 * payload, 4 * payload + this.#messageBytes(payload));
+    return decode(form, this.memory, 4 * payload, 4 * payload + this.#messageBytes(payload));
   }
 
   /** The messages of a batch from number `from` to before `to`. */
@@ -94,8 +100,9 @@ export class Records {
       const bytes = this.bytes.subarray(4 * payload + CELL_BYTES, 4 * payload + this.#messageBytes(payload));
       return deserialize(bytes, to).slice(from);
     }
+    if (form & VALUES) return this.#readValues(payload, from, to);
     const cells = this.cells;
-    const { width, textCell, read } = this.declared ?? (form & JSON_TEXT ? JSON_ROWS : STRING_ROWS);
+    const { width, textCell, read } = this.declared ?? STRING_ROWS;
     const rows = (payload >> 1) + 1;
     const start = textCell < 0 || from === 0 ? 0 : cells[rows + (from - 1) * width + textCell] | 0;
     const end = textCell < 0 ? 0 : cells[rows + (to - 1) * width + textCell] | 0;
@@ -120,6 +127,15 @@ export class Records {
       );
     copyArray(bytesOf(into), 0, this.bytes.subarray(4 * payload, 4 * payload + messageBytes));
     return length;
+  }
+
+  #readValues(payload: i32, from: i32, to: i32): unknown[] {
+    const first = payload >> 1;
+    const start = CELL_BYTES * (first + 1 + this.cells[first]) + this.cells[first + 1 + from];
+    const decoder = new Decoder(this.memory, start | 0, 4 * payload + this.#messageBytes(payload));
+    const messages: unknown[] = [];
+    while (messages.length < to - from) messages.push(decoder.next());
+    return messages;
   }
 
   #messageBytes(payload: i32): i32 {

@@ -11,7 +11,7 @@ import {
   generate,
   recordSource,
 } from '../queues/fields.ts';
-import { BATCH, JSON_TEXT, TEXT } from './messages.ts';
+import { BATCH, TEXT } from './messages.ts';
 
 /** Stores a message's cells from `row` on, and returns `text` with its strings appended. */
 type WriteRow = (message: unknown, cells: number[], row: i32, text: string) => string;
@@ -52,15 +52,6 @@ export const STRING_ROWS: RowFormat = {
     }
     return messages;
   },
-};
-
-/** `write` takes JSON text. A comma follows each, so that one call parses any run of messages. */
-export const JSON_ROWS: RowFormat = {
-  form: BATCH | TEXT | JSON_TEXT,
-  width: 1,
-  textCell: 0,
-  write: (json, cells, row, text) => writeString(`${json},`, cells, row, text),
-  read: (_cells, _at, _count, text) => JSON.parse(`[${text.slice(0, -1)}]`),
 };
 
 /** By declaration: channels with the same fields share their generated code, which V8 then optimizes only once. */

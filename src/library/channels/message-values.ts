@@ -1,12 +1,19 @@
-/** A message that is neither a string nor a typed array travels as JSON if it is plain data, and in V8's format if not. */
+/** A message that is neither a string nor a typed array travels in the library's format if it can, and in V8's if not. */
 import type { Binary } from '../values/buffers.ts';
 import { loadV8 } from '../values/clone.ts';
 import { Copy } from '../values/copy.ts';
+import type { EncoderRules } from '../values/encoder.ts';
 import { type Key, unpack } from '../values/notes.ts';
 import type { Rules } from '../values/rules.ts';
 
-/** JSON scans every character, whereas V8's format copies a string at once. */
-const MAX_JSON_STRING = 4096;
+/** The encoder is faster than V8's format at any size, so its only limit is the longest message of the largest channel. */
+export const ENCODER_RULES: EncoderRules = {
+  maxBytes: 2 ** 27,
+  maxParts: 2 ** 27,
+  keepsBuffers: false,
+  trimsViews: true,
+  readsProxies: true,
+};
 
 export class Unsendable extends TypeError {
   readonly code = 'ERR_CROSSCORE_INVALID_ARGUMENT';
@@ -26,14 +33,13 @@ const RULES: Rules = {
 };
 
 /**
- * Returns JSON text, or else a copy for `serialize`.
+ * Returns a copy for `serialize`.
  *
  * @throws TypeError if the message cannot be copied, and whatever its getters throw.
  */
-export function copyMessage(message: unknown): string | Copy {
+export function copyMessage(message: unknown): Copy {
   if (message === undefined) throw new Unsendable('undefined, which a receiver could not tell from a timeout');
-  const copy = Copy.of(message, RULES);
-  return copy.isJson && copy.longestString <= MAX_JSON_STRING ? JSON.stringify(copy.value) : copy;
+  return Copy.of(message, RULES);
 }
 
 export function serialize(copies: readonly Copy[]): Uint8Array {

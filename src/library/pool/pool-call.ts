@@ -42,6 +42,7 @@ export class Call implements Task {
   #reject!: (reason: unknown) => void;
 
   constructor(target: Target, argument: Parcel, signal: AbortSignal | undefined, listener: CallListener) {
+    signal?.throwIfAborted(); // by a getter of the argument
     this.target = target;
     this.#argument = argument;
     this.#isBorrowed = argument instanceof Posted && typeof argument.value !== 'string';

@@ -17,10 +17,11 @@ import { createRing } from '../../arena.ts';
 import type { i32, Words } from '../../contract.ts';
 import spscBytes, { claim, commit, lengthBytes, peek, release, size } from '../../ringbuf/spsc-bytes.ts';
 import { allocateWords } from '../memory/blocks.ts';
+import { type RecordMemory, recordMemoryOf } from '../values/encoding.ts';
 import { isAwaited } from '../waiting/event.ts';
 import { polling, signal } from '../waiting/spin.ts';
 import { ValuePort } from './pool-port.ts';
-import { byteLengthOf, MAX_VALUE_BYTES, NUMBER_BYTES, ValueReader, ValueWriter } from './pool-records.ts';
+import { byteLengthOf, MAX_VALUE_BYTES, NUMBER_BYTES, readValue, writeValue } from './pool-records.ts';
 import { type Parcel, Posted, postedOf } from './pool-values.ts';
 import { createEvent, EVENT } from './pool-waiter.ts';
 
@@ -75,8 +76,8 @@ export class Link {
   streams: readonly Transferable[] | undefined;
   readonly port: ValuePort;
   readonly #end: LinkEnd;
-  readonly #reader: ValueReader;
-  readonly #writer: ValueWriter;
+  readonly #incoming: RecordMemory;
+  readonly #outgoing: RecordMemory;
   /** The first of the records that are held back, whose open claim hides the others, their number and their size. */
   #firstHeld: i32 = 0;
   #held = 0;
@@ -94,8 +95,8 @@ export class Link {
   constructor(end: LinkEnd, port: MessagePort, onArrival: () => void) {
     this.#end = end;
     this.port = new ValuePort(port, onArrival);
-    this.#reader = new ValueReader(end.incoming);
-    this.#writer = new ValueWriter(end.outgoing);
+    this.#incoming = recordMemoryOf(end.incoming);
+    this.#outgoing = recordMemoryOf(end.outgoing);
   }
 
   get hasMessage(): boolean {
@@ -119,7 +120,7 @@ export class Link {
     this.#heldBytes += recordBytes + OVERHEAD_BYTES;
     this.#fillBytes = Math.min(this.#fillBytes + recordBytes + OVERHEAD_BYTES, RING_BYTES);
     outgoing[at] = header; // plain: published by commit
-    if (isSmall) this.#writer.write(parcel, at + 1);
+    if (isSmall) writeValue(this.#outgoing, 4 * at + HEADER_BYTES, parcel);
     if (this.#held++ === 0) this.#firstHeld = at;
     else commit(outgoing, 0, at);
     if (posted) {
@@ -146,7 +147,7 @@ export class Link {
     const valueBytes = lengthBytes(incoming, at) - HEADER_BYTES;
     this.header = incoming[at]; // plain: ordered by peek
     try {
-      if (valueBytes > 0) return this.#reader.read(at + 1, valueBytes);
+      if (valueBytes > 0) return readValue(this.#incoming, 4 * at + HEADER_BYTES, valueBytes);
     } finally {
       release(incoming, 0); // also if a typed array cannot be allocated
     }

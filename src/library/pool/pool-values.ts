@@ -3,12 +3,39 @@ import { MessageChannel, type MessagePort, type Transferable } from 'node:worker
 import { attachMemory, cloneOmitting, type SharedMemory, unwrapMemory } from '../memory/shared-memory.ts';
 import { cloneValue } from '../values/clone.ts';
 import { Copy } from '../values/copy.ts';
+import { decoderOf } from '../values/decoder.ts';
+import { type EncoderRules, encodeValue } from '../values/encoder.ts';
 import type { Notes } from '../values/notes.ts';
-import { Encoded } from './pool-encoding.ts';
 import { isStream } from './pool-streams.ts';
 import { takeTransfer } from './transfer.ts';
 
 export type Parcel = number | Encoded | Posted;
+
+/** 16 KiB of strings or typed arrays, and some fields beside them. */
+export const MAX_ENCODED_BYTES = 17 * 1024;
+
+const ENCODER_RULES: EncoderRules = {
+  maxBytes: MAX_ENCODED_BYTES,
+  maxParts: 2048,
+  keepsBuffers: false,
+  trimsViews: false,
+  readsProxies: false,
+};
+const RULES_WITH_BUFFERS: EncoderRules = { ...ENCODER_RULES, keepsBuffers: true };
+
+/** A snapshot of a small value, which is quick to copy into a ring. */
+export class Encoded {
+  /** Its bytes, as Latin-1. */
+  readonly record: string;
+
+  constructor(record: string) {
+    this.record = record;
+  }
+
+  get byteLength(): number {
+    return this.record.length;
+  }
+}
 
 /** A value that travels by structured clone. */
 export class Posted {
@@ -40,10 +67,8 @@ export class Posted {
   }
 }
 
-/** A user's value. It is walked only when it is posted, because one that is encoded after all needs no walk. */
+/** A user's value. It is walked only when it is posted, because a call that has to wait needs another kind of copy. */
 export class Unpacked extends Posted {
-  /** Whether encoding it is worth another attempt, with the limit for a call that waits. */
-  mayFitInRing = false;
   readonly #keepsBuffers: boolean;
 
   constructor({ keepsBuffers }: Encoding, value: unknown, transfer?: readonly Transferable[]) {
@@ -106,14 +131,13 @@ export function parcelOf(value: unknown, target: Encoding): Parcel {
   if (typeof value === 'number') return value;
   const moved = takeTransfer(value);
   if (moved) return new Unpacked(target, ...moved);
-  const encoded = new Encoded(target.keepsBuffers);
-  if (encoded.encode(value)) return encoded;
-  const posted = new Unpacked(target, value);
-  posted.mayFitInRing = encoded.mayFitIfWaiting;
-  return posted;
+  const encoder = encodeValue(value, target.keepsBuffers ? RULES_WITH_BUFFERS : ENCODER_RULES);
+  return encoder ? new Encoded(encoder.takeText()) : new Unpacked(target, value);
 }
 
 /** The value itself, for the port. */
 export function postedOf(parcel: Encoded | Posted): Posted {
-  return parcel instanceof Posted ? parcel : new Unpacked(parcel, parcel.decode());
+  if (parcel instanceof Posted) return parcel;
+  // A record has only the Buffers that are to be kept.
+  return new Unpacked({ keepsBuffers: true }, decoderOf(parcel.record).next());
 }

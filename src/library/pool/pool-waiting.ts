@@ -1,7 +1,6 @@
 /** The form in which an argument waits for a thread. */
 import { nowMs } from '../threads/host.ts';
 import { Copy } from '../values/copy.ts';
-import { Encoded, MAX_WAITING_WORDS } from './pool-encoding.ts';
 import type { SparePolicy } from './pool-spares.ts';
 import { type Encoding, Parked, Posted, type Unpacked } from './pool-values.ts';
 
@@ -19,15 +18,11 @@ const BYTE_NS = 0.3;
  * @param pendingCalls - how many calls may have a port open.
  */
 export function copyToWait(
-  { value, transfer, mayFitInRing }: Unpacked,
+  { value, transfer }: Unpacked,
   { keepsBuffers }: Encoding,
   pendingCalls: number,
   spares: SparePolicy,
-): Encoded | Posted {
-  if (mayFitInRing) {
-    const encoded = new Encoded(keepsBuffers, MAX_WAITING_WORDS);
-    if (encoded.encode(value)) return encoded;
-  }
+): Posted {
   const startMs = nowMs();
   const copy = Copy.of(value, { keepsBuffers, transfer, isKept: true });
   const posted = new Posted(copy.value, transfer, copy.notes);

@@ -25,6 +25,7 @@ const builtIn = <T>(key: PropertyKey): (() => T) =>
   Object.getOwnPropertyDescriptor(Object.getPrototypeOf(Int8Array.prototype), key)!.get!;
 export const getBuffer = /* @__PURE__ */ builtIn<ArrayBufferLike>('buffer');
 export const getByteLength = /* @__PURE__ */ builtIn<number>('byteLength');
+export const getByteOffset = /* @__PURE__ */ builtIn<number>('byteOffset');
 export const getName = /* @__PURE__ */ builtIn<string>(Symbol.toStringTag);
 
 export function isBinary(value: unknown): value is Binary {

@@ -20,7 +20,6 @@ import {
   hasOwnGetter,
   isDense,
   isHandle,
-  isJsonPrimitive,
   isOrdinary,
   isPlainObject,
   isSimpleArray,
@@ -50,11 +49,8 @@ type Slot = readonly [holder: Fields, key: Key];
 export class Copy implements Packed {
   value: unknown;
   notes: Notes | undefined;
-  /** Whether JSON would give the same value. It is valid only with the rule `refuse`. */
-  isJson = true;
-  /** The length of all strings, counted each time that they occur, and that of the longest. */
+  /** The length of all strings, counted each time that they occur. */
   characters = 0;
-  longestString = 0;
   /** The number of fields and elements. */
   size = 0;
   /** The buffers that were allocated for the copy. */
@@ -134,11 +130,8 @@ export class Copy implements Packed {
   #copy(part: unknown, holder: Fields, key: Key, depth: number): unknown {
     if (typeof part !== 'object' || part === null) return this.#notePrimitive(part, key);
     const known = this.objects.find(part);
-    if (known) {
-      this.isJson = false;
-      return known;
-    }
-    // A channel reads through a proxy, as JSON does.
+    if (known) return known;
+    // A channel reads through a proxy, because looking for one would slow down its encoder.
     if (!this.#rules.refuse && types.isProxy(part)) return cloneValue(part);
     if (Array.isArray(part)) return this.#copyArray(part, depth + 1);
     // This is several times as fast as asking for the prototype. The plain objects that it misses only take longer.
@@ -148,15 +141,10 @@ export class Copy implements Packed {
   }
 
   #notePrimitive(part: unknown, key: Key): unknown {
-    if (typeof part === 'string') {
-      this.characters += part.length;
-      if (part.length > this.longestString) this.longestString = part.length;
-    } else if (!isJsonPrimitive(part)) {
-      this.isJson = false;
-      if (typeof part === 'function' || typeof part === 'symbol') {
-        this.#rules.refuse?.(typeof part === 'function' ? 'Function' : 'Symbol', key);
-        cloneValue(part); // It throws the platform's error.
-      }
+    if (typeof part === 'string') this.characters += part.length;
+    else if (typeof part === 'function' || typeof part === 'symbol') {
+      this.#rules.refuse?.(typeof part === 'function' ? 'Function' : 'Symbol', key);
+      cloneValue(part); // It throws the platform's error.
     }
     return part;
   }
@@ -178,10 +166,8 @@ export class Copy implements Packed {
       if (Object.prototype.hasOwnProperty.call(copy, name)) this.#notePrimitive(field, name);
       count++;
     }
-    if (count === 0 && !isPlainObject(object)) {
-      this.isJson = false;
-      return this.#copyOpaque(object, key); // In Node.js 20, the constructor of an iterator is Object.
-    }
+    // In Node.js 20, the constructor of an iterator is Object.
+    if (count === 0 && !isPlainObject(object)) return this.#copyOpaque(object, key);
     this.size += count;
     return this.objects.add(object, copy);
   }
@@ -220,7 +206,6 @@ export class Copy implements Packed {
 
   #copyByKeys(array: unknown[], elements: unknown[], depth: number): unknown[] {
     const copy = this.objects.add(array, copyByKeys(elements));
-    this.isJson = false;
     this.#fillFields(copy as never, 0, depth);
     return copy;
   }
@@ -239,8 +224,6 @@ export class Copy implements Packed {
   }
 
   #copyInstance(object: object, holder: Fields, key: Key, depth: number): object {
-    const isJson = this.isJson;
-    this.isJson = false;
     if (types.isDate(object)) return this.objects.add(object, createDate(readTime(object)));
     if (isBinary(object)) return this.#noteBinary(object, holder, key);
     if (types.isMap(object)) return this.#copyCollection(object, new Map(), depth);
@@ -248,10 +231,7 @@ export class Copy implements Packed {
     if (isError(object)) return this.#copyError(object);
     if (isHandle(object)) return this.#borrowHandle(object, key);
     if (this.#rules.transfer?.includes(object)) return object;
-    if (isOrdinary(object)) {
-      this.isJson = isJson;
-      return this.#copyFields(object, key, depth);
-    }
+    if (isOrdinary(object)) return this.#copyFields(object, key, depth);
     if (types.isRegExp(object)) return this.objects.add(object, new RegExp(object));
     if (types.isBoxedPrimitive(object) && !types.isSymbolObject(object)) return object; // Its value cannot change.
     return this.#copyOpaque(object, key);
@@ -366,7 +346,6 @@ export class Copy implements Packed {
 
   /** Moves all references between the objects of the copy to the notes. */
   #flatten(): void {
-    this.isJson = false;
     this.notes ??= {};
     this.notes.links ??= [];
     this.notes.collections = (this.notes.collections ?? []).concat(this.#collections ?? []);

@@ -8,11 +8,6 @@ import { cloneValue } from './clone.ts';
 const MAX_LISTED_LENGTH = 128;
 const WITHOUT_ELEMENTS = { maxArrayLength: 0, depth: 0, showHidden: false, customInspect: false, getters: false };
 
-export function isJsonPrimitive(value: unknown): boolean {
-  if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0);
-  return typeof value === 'string' || typeof value === 'boolean' || value === null;
-}
-
 /** It may be of another realm. */
 export function isPlainObject(object: object): boolean {
   const prototype = Object.getPrototypeOf(object);
