@@ -3,19 +3,22 @@
 import { opensWithCurve } from '../../src/lab/plan/thread-counts.ts';
 import { COSTS_SECTION, HOLD_NS, WAITS_LOOP } from '../../src/lab/plan/timed-waits.ts';
 import {
+  alongCurve,
   atThreads,
   type Backend,
+  crossoverOf,
   fastestOf,
   isObject,
   type LockSpec,
   type MeasuredFrom,
   mostPerCpu,
+  named,
   onePerCpu,
   type Params,
   type SectionSpec,
   sectionFor,
 } from '../../src/lab.ts';
-import { isAlgorithm, isFutex, isInMainTable, SHORT } from './subjects.ts';
+import { isAlgorithm, isFutex, isInMainTable, LOADED_LOCKS, SHORT } from './subjects.ts';
 
 /** The longest work that the benchmark loop can calibrate. */
 const MAX_THINK_NS = 250_000;
@@ -85,8 +88,26 @@ export const thinkTime: SectionSpec = sectionFor('lock', {
       insideNs: SHORT.insideNs,
       outsideNs: Math.min(MAX_THINK_NS, SHORT.outsideNs * (threads - 1)),
     })),
+  withCurve: { effort: 'thorough' },
   isMostlyWork,
   takeaways: [fastestOf({ section: 'think-time', over: isFutex })],
+});
+
+export const loadedThreads: SectionSpec = sectionFor('lock', {
+  ...common,
+  id: 'loaded-threads',
+  title: 'Throughput by thread count, with work',
+  question:
+    'How does the throughput of one lock change with the number of threads, with 200 ns inside and 1 µs outside?',
+  setup: 'A growing number of threads with a CPU each hold one lock for 200 ns, and then compute for 1 µs.',
+  law: 'throughput grows until the lock is always held; from then on, each acquisition takes a critical section and a handoff',
+  subjects: named(...LOADED_LOCKS),
+  sweep: (context) => (opensWithCurve(context) ? alongCurve(context, 1, SHORT) : []),
+  isMostlyWork,
+  baseline: () => false, // locks are compared at one thread count
+  views: ['throughput'],
+  x: 'threads',
+  takeaways: [crossoverOf({ section: 'loaded-threads', over: isFutex })],
 });
 
 const TIMED_LOCKS = {

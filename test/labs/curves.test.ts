@@ -20,14 +20,15 @@ function findingsOn(lab: string, machine: InventedMachine, timing: Timing) {
 }
 
 describe.for([
-  { lab: 'locks', quantity: 'throughput', rows: 9, maxCases: [122, 134] },
+  { lab: 'locks', quantity: 'throughput', rows: 9, maxCases: [122, 141] },
   { lab: 'counters', quantity: 'throughput', rows: 8, maxCases: [88, 88] },
   { lab: 'barriers', quantity: 'time', rows: 7, maxCases: [74, 74] },
   { lab: 'speedup', quantity: 'speedup', rows: 4, maxCases: [118, 113] },
 ])('$lab', ({ lab, quantity, rows, maxCases }) => {
   test.for(['quick', 'default'] as const)('a %s run on 16 CPUs opens with whole curves', (effort) => {
     const { tables, record } = inventedScreen(lab, { ...LAPTOP, choice: { effort } }, () => 500_000);
-    const [curve, next] = tables;
+    const [curve] = tables;
+    const next = tables.find((table) => !table.curve)!;
     const points = curve.columns.flatMap(({ threads, boundary }) => (threads ? [[threads, boundary]] : []));
     expect(curve.curve?.quantity).toBe(quantity);
     expect(points.slice(-4)).toEqual([
@@ -48,10 +49,19 @@ describe.for([
     expect(tables.filter(({ curve }) => curve)).toEqual([]);
   });
 
-  test('the curve adds no cases to a default run on 16 or 88 CPUs', () => {
+  test('the curve keeps the number of cases bounded in a default run on 16 or 88 CPUs', () => {
     for (const [at, { shape }] of [LAPTOP, SERVER].entries())
       expect(invent(labs.get(lab)!, shape).plan.cells.length).toBeLessThanOrEqual(maxCases[at]);
   });
+});
+
+test('from four CPUs on, five locks have a second curve with work, in place of two workloads', () => {
+  const { tables, record } = inventedScreen('locks', { shape: { coresPerL3: 4 } }, (_, { threads }) => 2000 / threads);
+  const [, loaded, others] = tables;
+  expect(loaded.rows.map(({ values }) => values.slice(0, 3))).toEqual(Array(5).fill(['0.50', '1.0', '2.0']));
+  const cases = record.cells.filter(({ id }) => loaded.rows.some(({ cells }) => cells.includes(id)));
+  expect(new Set(cases.map(({ params }) => `${params.insideNs} ${params.outsideNs}`))).toEqual(new Set(['200 1000']));
+  expect(others.heads).toHaveLength(2);
 });
 
 describe('the first finding of the lock lab', () => {

@@ -53,6 +53,15 @@ describe.for(RUNS)('%s', ([, recordOf]) => {
     expect(lines.length).toBeLessThanOrEqual(MAX_LINES + (tables[0].shaded ? bodies[0] : 0));
   });
 
+  test('has heads of at most two lines, and defines each short one below its table', () => {
+    for (const { table, notes } of screenTables(screenFor(recordOf()).tables)) {
+      const lines = renderOverviewTable({ ...table, title: '' }, OPTIONS).split('\n');
+      const first = table.rows[0].group ?? table.rows[0].name.split(' ')[0];
+      expect(lines.findIndex((line) => line.trimStart().startsWith(first))).toBeLessThanOrEqual(2);
+      if (table.shaded && table.heads.includes('moderate load')) expect(notes.join()).toMatch(/200 ns .* 1 µs/);
+    }
+  });
+
   test('names the backend of each table, and has no jargon of the layout', () => {
     const { tables, text } = screenFor(recordOf());
     for (const { table } of screenTables(tables))

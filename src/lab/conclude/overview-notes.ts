@@ -16,7 +16,7 @@ import { COST } from './quantities.ts';
 
 export interface TableNotes {
   readonly inReport: string[];
-  /** What the marks beside the values mean, for the screen. */
+  /** What the marks beside the values and the short heads mean, for the screen. */
   readonly marks: string[];
   /** The screen shows it only where it draws the bars. */
   readonly bars: string | undefined;
@@ -33,6 +33,7 @@ export function tableNotes(found: Findings, grid: Grid, entries: readonly Entry[
   const marks = [
     ...entries.flatMap(({ figure, part }) => (figure ? [] : `? marks an unknown value: ${part.quantity?.whyUnknown}.`)),
     entries.some(({ figure }) => figure?.isLowerBound) && LOWER_BOUND_NOTE,
+    ...definitionsOf(found, grid),
   ];
   const limits = [
     sharesOneCpu(found, entries) && 'The threads share one CPU, so no cache line moves between cores.',
@@ -62,6 +63,13 @@ export function tableNotes(found: Findings, grid: Grid, entries: readonly Entry[
     onScreen: distinct([...limits, ...meanings, sumsTimes && SUMMED_NOTE]),
     bars: barsNote(grid, barColumn),
   };
+}
+
+function definitionsOf(found: Findings, { columns, rows }: Grid): string[] {
+  return columns.flatMap(({ screenHead, definition }, at) => {
+    const [entry] = rows.flatMap(({ entries }) => entries[at] ?? []);
+    return screenHead && definition && entry ? definition(entry.row.cell, found) : [];
+  });
 }
 
 /** The winner of a sweep may differ from that of the column with the bars. */

@@ -14,9 +14,8 @@ const MAX_BAR = 20;
 const MIN_NAME = 12;
 /** With this much room, a long name wraps beside its values. */
 const MIN_WRAPPED_NAME = 24;
-const MAX_HEAD_LINES = 4;
+const MAX_HEAD_LINES = 2;
 const SPACE_OUTSIDE_DURATION = / (?![nµm]s\b)/;
-const MAX_HEAD_LINES_FOR_DETAILS = 2;
 /** A title that is wider than the names by more than this gets a line of its own, so that the values stay near their names. */
 const MAX_TITLE_OVERHANG = 30;
 
@@ -101,13 +100,9 @@ function roomBesideValues(
  */
 function headLines(overview: ShownTable, columns: number): string[][] {
   const nameWidth = Math.max(MIN_NAME, maxWidth(namesOf(overview, 0)));
-  const layouts = [
-    { wanted: Math.max(nameWidth, maxWidth(namesOf(overview, Infinity))), maxLines: MAX_HEAD_LINES_FOR_DETAILS },
-    { wanted: nameWidth, maxLines: MAX_HEAD_LINES },
-    { wanted: Math.min(nameWidth, MIN_WRAPPED_NAME), maxLines: MAX_HEAD_LINES },
-  ];
-  for (const { wanted, maxLines } of layouts)
-    for (let count = 1; count <= maxLines; count++) {
+  const detailedWidth = Math.max(nameWidth, maxWidth(namesOf(overview, Infinity)));
+  for (const wanted of [detailedWidth, nameWidth, Math.min(nameWidth, MIN_WRAPPED_NAME)])
+    for (let count = 1; count <= MAX_HEAD_LINES; count++) {
       const wrapped = overview.heads.map((head) => wrapHead(head, count));
       const lines = Array.from({ length: count }, (_, at) => wrapped.map((parts) => parts.at(at - count) ?? ''));
       if (roomBesideValues(overview, columns, lines) >= wanted) return lines;

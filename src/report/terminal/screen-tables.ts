@@ -8,6 +8,8 @@ import { hasBars } from './overview-table.ts';
 /** Notes are chosen for this width, so that every terminal shows the same facts. */
 const NOTE_COLUMNS = 80;
 const MAX_NOTE_LINES = 2;
+/** With the meanings of the marks and the heads. */
+const MAX_LINES = 3;
 
 const LOG_SCALE_NOTE = 'The bars have a logarithmic scale.';
 
@@ -33,7 +35,7 @@ export function screenTables(tables: readonly ShownTable[], columns = Number.POS
     const { marks = [], notes: ownNotes, barsNote } = table.onScreen;
     const key = [...marks, ...layoutNotes(table, showsBars)];
     const further = showsBars && barsNote ? [...ownNotes, barsNote] : ownNotes;
-    const notes = [...key.filter(isNew), ...fittingNotes(further.filter(isNew))];
+    const notes = withFittingNotes(key.filter(isNew), further.filter(isNew));
     for (const note of notes) stated.add(note);
     return { table: worded, notes };
   });
@@ -56,10 +58,13 @@ function layoutNotes(table: ShownTable, showsBars: boolean): string[] {
 }
 
 /** The first note is the most important, so it stays even if a lab has made it too long. */
-function fittingNotes(candidates: readonly string[]): string[] {
+function withFittingNotes(key: readonly string[], candidates: readonly string[]): string[] {
   const notes: string[] = [];
-  for (const note of candidates) if (notes.length === 0 || fitsBelowTable([...notes, note])) notes.push(note);
-  return notes;
+  for (const note of candidates) {
+    const hasRoom = fitsBelowTable([...notes, note]) && lineCount([[...key, ...notes, note].join(' ')]) <= MAX_LINES;
+    if (notes.length === 0 || hasRoom) notes.push(note);
+  }
+  return [...key, ...notes];
 }
 
 export function fitsBelowTable(notes: readonly string[]): boolean {

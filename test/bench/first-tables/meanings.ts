@@ -307,11 +307,11 @@ export const MEANINGS: Record<string, Record<string, readonly Check[]>> = {
     atomic: [accesses('atomic')],
   },
   locks: {
-    '#': [threadsOfColumn, repeats('lock', 'unlock')],
+    '#': [threadsOfColumn],
+    'Locks by thread count': [repeats('lock', 'unlock')],
+    'With 200 ns inside the lock and 1 µs outside': [repeats('lock', 200, 'unlock', 1000)],
     // protected-data.isolated.test.ts counts the lines that this loop updates.
     '16 cache lines, 200 ns outside': [onAllCpus, sets({ dataLines: 16, outsideNs: 200 })],
-    'mostly think time': [onAllCpus, repeats('lock', 200, 'unlock', 1000 * (CPUS - 1))],
-    'held for 20 µs': [onAllCpus, repeats('lock', 20_000, 'unlock')],
     oversubscription: [sharesCpus, repeats('lock', 'unlock')],
   },
   numa: {

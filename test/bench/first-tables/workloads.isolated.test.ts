@@ -37,7 +37,7 @@ Object.assign(mocked, recorder);
 
 const labs = await findLabs();
 
-/** The table of workloads follows a curve. */
+/** The table of workloads follows the curves. */
 function firstTables(lab: LabSpec): { grids: Grid[]; cells: readonly PlannedCell[] } {
   const invented = invent(lab, MACHINE);
   const pairNs = (a: number, b: number): number => (a >> 1 === b >> 1 ? 50 : 200);
@@ -45,8 +45,8 @@ function firstTables(lab: LabSpec): { grids: Grid[]; cells: readonly PlannedCell
     recordOf(invented, () => ({ ns: 1000, pairNs })),
     subjects,
   );
-  const [first, second] = lab.overview!.tables.values().flatMap((table) => gridsOf(found, [table]));
-  return { grids: first.spec.curve ? [first, second] : [first], cells: invented.plan.cells };
+  const grids = lab.overview!.tables.flatMap((table) => gridsOf(found, [table]));
+  return { grids: grids.slice(0, grids.findIndex(({ spec }) => !spec.curve) + 1), cells: invented.plan.cells };
 }
 
 test.for([...labs.keys()])('%s', async (name) => {
