@@ -85,7 +85,7 @@ describe('the locks lab', () => {
   });
 
   test('leaves the lock mostly free in the workload with think time, however many threads there are', () => {
-    const { plan } = invent(labs.get('locks')!, MACHINES['two sockets'].shape, { effort: 'thorough' });
+    const { plan } = invent(labs.get('locks')!, MACHINES['two sockets'].shape, 'thorough');
     const [{ threads, params }] = plan.sections.find(({ spec }) => spec.id === 'think-time')!.cells;
     expect(threads).toBe(96);
     expect((threads * params.insideNs) / params.outsideNs).toBeLessThan(0.25);
