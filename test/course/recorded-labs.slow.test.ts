@@ -18,6 +18,25 @@ test.for(labsWithQuestions())('the gallery has the figures of %s, and the sheet 
   expect((await labHandout(lab)).questions).toEqual(expect.arrayContaining(open));
 });
 
+test('each figure says what it measures, and has the values that the questions ask for', async () => {
+  const figures = async (lab: string, ids: string) =>
+    (await recordedFigures(`## Predict\n\n<!-- recorded: ${ids} -->`, await recordedRuns(lab), 'round')).html;
+  expect(await figures('locks', 'simulated:table:curve')).toMatch(/<h3>[^<]*per second[^<]*simulated/);
+  expect(await figures('counters', 'table:workloads')).toMatch(/<h3>[^<]*time per operation[^<]*WebAssembly/);
+  expect(await figures('ringbuf', 'round-trip/percentiles')).toMatch(/in JavaScript.*median time per round trip/s);
+  expect(await figures('locks', 'contended/strategies')).toMatch(/time per acquisition.*ticket in WebAssembly/s);
+});
+
+test('a question that needs more CPUs than the real run had is answered by the simulated run', async () => {
+  const questions = await questionsOf('counters');
+  const runs = await recordedRuns('counters');
+  const { rounds } = await recordedLab(questions, runs, new Handouts(new Map()), true);
+  expect(rounds.at(-1)?.questions.map(({ recorded }) => recorded)).toEqual([
+    expect.stringMatching(/x slower.*simulated/),
+    expect.stringMatching(/x faster.*simulated/),
+  ]);
+});
+
 test.for(['table:none', 'none/strategies', 'contended/none', 'contended', 'simulated:none/fairness'])(
   'a reference to the absent figure %s is an error',
   async (id) => {

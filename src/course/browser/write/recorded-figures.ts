@@ -15,10 +15,13 @@ import { outcomesTable } from '../../../report/page/outcomes.ts';
 import { anchor, renderChartOrTable, renderTwin, renderView, scrolling } from '../../../report/page/section.ts';
 import { MODEL_ERROR_SENTENCE } from '../../../results/caveats/model-error.ts';
 import type { LabResult } from '../../../results/format/schema.ts';
+import { withDetails } from '../../../results/text/row-label.ts';
+import { backendName } from '../../../results/text/series-style.ts';
 import { countsOutcomes } from '../../../results/values/outcomes.ts';
-import { captionWithNotes } from '../../../results/values/overview-table.ts';
+import { captionWithNotes, withScreenWords } from '../../../results/values/overview-table.ts';
 import { type SectionSummary, summarize } from '../../../results/values/summary.ts';
 import type { PageFigures } from '../data.ts';
+import { valuesTable } from './values-table.ts';
 
 const COMMENT = /<!-- recorded: (.+?) -->/g;
 const REFERENCE = /^(simulated:)?(?:table:(.+)|([^/]+)(?:\/(.+))?)$/;
@@ -102,7 +105,7 @@ async function tableFigure(record: LabResult, id: string, { heading }: Slot): Pr
   const findings = await findingsIn(record);
   const grid = gridsOf(findings, overview?.tables ?? []).find(({ spec }) => spec.id === id);
   if (grid === undefined) return null;
-  const table = ownTableOf(findings, grid);
+  const table = withScreenWords(ownTableOf(findings, grid));
   const { title, heads, rows } = table;
   const twin = renderTwin(`${heading}, ${title}`, {
     head: ['', ...heads.map((head) => head || 'value')],
@@ -126,9 +129,18 @@ async function viewFigure(
   const { section } = summary;
   const view = (await buildViews(record, summary)).find((built) => built.id === `${anchor(section.id)}-${name}`);
   if (view === undefined) return null;
-  const title = section.title === view.title ? view.title : `${section.title}: ${view.title}`;
+  const named = section.title === view.title ? view.title : `${section.title}: ${view.title}`;
+  const title = withDetails(named, sharedBackend(summary));
   const shown = { ...view, id, title };
-  const { chart, sentence } = view.result;
-  if (chart !== null) return { html: renderView(heading, shown), charts: { [id]: chart } };
-  return { html: html`<h3>${title}</h3><p>${sentence}</p>${renderChartOrTable(heading, shown)}`, charts: {} };
+  const { chart, sentence, table, repeatsMeasurements } = view.result;
+  // A report has the table of the section's cases beside each view, so a view may leave their values out.
+  const values = (table === null || !repeatsMeasurements) && valuesTable(`${heading}, ${title}`, record, summary);
+  if (chart !== null) return { html: html`${renderView(heading, shown)}${values}`, charts: { [id]: chart } };
+  return { html: html`<h3>${title}</h3><p>${sentence}</p>${renderChartOrTable(heading, shown)}${values}`, charts: {} };
+}
+
+/** Otherwise each case names its own. */
+function sharedBackend({ rows }: SectionSummary): string[] {
+  const backends = new Set(rows.map(({ cell }) => `in ${backendName(cell)}`));
+  return backends.size === 1 ? [...backends] : [];
 }

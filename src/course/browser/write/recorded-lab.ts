@@ -11,7 +11,7 @@ import type { Asked, LabQuestions } from '../../predict/find.ts';
 import { formOf } from '../../predict/form.ts';
 import type { PageFigures, PageLab, PageQuestion } from '../data.ts';
 import type { Handouts } from './handouts.ts';
-import { findingsIn, type RecordedRuns, recordedFigures } from './recorded-figures.ts';
+import { figureReferences, findingsIn, type RecordedRuns, recordedFigures } from './recorded-figures.ts';
 
 /** The start of the paragraph that ends a round of questions. */
 const LOOK = /^(?=\*\*Look\*\*)/m;
@@ -24,6 +24,7 @@ export async function recordedLab(
   hasSolutions: boolean,
 ): Promise<PageLab> {
   const findings = await findingsIn(runs.real);
+  const simulated = runs.simulated && (await findingsIn(runs.simulated));
   const markdown = readText(handout).replaceAll('\r\n', '\n');
   const sections = markdown.split(/^(?=## )/m);
   const figuresOfSectionsWith = (pattern: RegExp, name: string): Promise<PageFigures[]> => {
@@ -35,6 +36,9 @@ export async function recordedLab(
   const marked = sections.map((section) =>
     section.replace(LOOK, '<div class="round"></div>\n\n').replace(DISCUSSION, '<div class="discussion"></div>\n\n'),
   );
+  const showsSimulation = sections
+    .filter((section) => LOOK.test(section))
+    .map((section) => figureReferences(section).some(({ isSimulated }) => isSimulated));
   const roundsAbove = sections.flatMap((section, at) =>
     DISCUSSION.test(section) ? sections.slice(0, at + 1).filter((above) => LOOK.test(above)).length : [],
   );
@@ -44,7 +48,7 @@ export async function recordedLab(
     ...handouts.handout(handout, marked.join(''), { hasSolutions, linksSources: 'all', files }),
     origin: originOf(runs.real),
     rounds: rounds.map(({ asked }, at) => ({
-      questions: asked.map((one) => answered(one, findings)),
+      questions: asked.map((one) => answered(one, findings, showsSimulation[at] ? simulated : null)),
       ...ofRounds[at],
     })),
     discussions: discussionsIn(markdown, `lab/${lab}`).map(({ questions }, at) => ({
@@ -61,12 +65,18 @@ function originOf({ machine, startedAt }: LabResult): string {
   return `${hardware}, Node.js ${machine.runtime.node}, on ${day(startedAt)}`;
 }
 
-/** A mark has the measured value, whichever answer it is for. */
-function answered({ question, prediction }: Asked, findings: Findings): PageQuestion {
+/**
+ * A mark has the measured value, whichever answer it is for.
+ *
+ * @param simulated - answers what the real machine could not measure.
+ */
+function answered({ question, prediction }: Asked, findings: Findings, simulated: Findings | null): PageQuestion {
   const { read, example } = formOf(prediction);
   const mark = read(example)?.(findings);
+  const ofSimulation = simulated && read(example)?.(simulated).measured;
+  const measured = mark?.measured || (ofSimulation && `${ofSimulation}, on the simulated machine`);
   const missing = mark?.needs
     ? `Not measured: it needs ${mark.needs}.`
     : 'No single value answers this. Compare it with the results below.';
-  return { ...question, part: prediction.part ?? '', recorded: mark?.measured || missing };
+  return { ...question, part: prediction.part ?? '', recorded: measured || missing };
 }
