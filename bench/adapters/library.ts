@@ -75,3 +75,8 @@ export const asyncRing: Adapter<Ring> = {
     return { push: (item) => queue.pushAsync(item), pop: () => queue.popAsync() };
   },
 };
+
+export const asyncSharedRing: Adapter<Ring> = {
+  ...asyncRing,
+  create: ({ capacity }) => ring({ capacity, algorithm: 'mpmc-vyukov' }),
+};

@@ -7,15 +7,15 @@ type Report = (message: string) => void;
 
 /** A lookup reaches the new prototype only if the copy itself lacks the property. */
 export function onLostProperty(losses: readonly Loss[], report: Report): void {
-  for (const { parts, path, keys, className } of losses) {
-    const original = className ? `is an instance of ${className}` : 'has a property that is not cloned';
+  for (const { part, path, keys } of losses) {
     const get = (target: object, key: PropertyKey, receiver: unknown): unknown => {
       if (keys.includes(String(key)))
-        report(`${path} ${original}, but a thread’s copy has lost its ${String(key)}. ${CREATE_IN_THREAD}`);
+        report(
+          `${path} has a property that is not cloned, so a thread’s copy has lost its ${String(key)}. ${CREATE_IN_THREAD}`,
+        );
       return Reflect.get(target, key, receiver);
     };
-    const prototype = new Proxy(Object.create(Object.getPrototypeOf(parts[0])), { get });
-    for (const part of parts) Object.setPrototypeOf(part, prototype);
+    Object.setPrototypeOf(part, new Proxy(Object.create(Object.getPrototypeOf(part)), { get }));
   }
 }
 

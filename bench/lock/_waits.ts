@@ -5,7 +5,7 @@ import { begin, isGathered } from '../../src/lab/harness/gather.ts';
 import { COUNTS, COUNTS_KEPT, GATHERED_NS, GUARDED, OPS, SCRATCH, STOP } from '../../src/lab/harness/protocol.ts';
 
 /** A copy of the protected counter (_exclusion.ts) that a thread may read without holding the lock. */
-const COMPLETED: i32 = GUARDED + 1;
+export const COMPLETED: i32 = GUARDED + 1;
 /** Its value when the last thread of this trial started. */
 const COMPLETED_AT_START: i32 = GUARDED + 2;
 

@@ -15,26 +15,27 @@ export interface Kinds {
 /** The objects in a value, each with the expression that reaches it. */
 export type Parts = ReadonlyMap<object, string>;
 
-/** Properties that the copies of some parts lack. That matters only if a call reads one. */
+/** Own properties that the copy of a part lacks. That matters only if a call reads one. */
 export interface Loss {
-  readonly parts: object[];
-  /** The expression that reaches the first of the parts. */
+  readonly part: object;
+  /** The expression that reaches the part. */
   readonly path: string;
   /** The keys as strings, because symbols cannot be cloned. */
   readonly keys: readonly string[];
-  /** The class that the parts have lost with these properties. */
-  readonly className?: string;
 }
 
 /** How the copy differs after `restoreKinds`. */
 export interface Differences {
-  /** A sentence about a part whose copy cannot stand in for it. */
+  /** Why the copy of a part cannot stand in for it, and what to do. */
   readonly fault?: string;
   readonly losses: readonly Loss[];
 }
 
 export const CREATE_IN_THREAD =
   'Create it in a variable of the module instead, which each thread has for itself: const data = create(); threads: [() => use(data)].';
+
+const WRAP_IN_THREAD =
+  'Return its shared memory in a plain object instead, and construct the instance in each thread: let own; threads: [(data) => use(own ??= wrap(data))].';
 
 /** The library's objects have these, and each thread opens them. */
 const LIBRARY_FIELDS = ['id', 'kind', 'layout', 'words'];
@@ -50,7 +51,8 @@ export function partsOf(data: unknown): Parts {
   for (const [part, path] of parts) {
     if (types.isMap(part) || types.isSet(part))
       for (const element of [...collectionEntries(part)].flat()) add(element, `${path}[…]`);
-    else if (!ArrayBuffer.isView(part) && !types.isNativeError(part))
+    else if (types.isNativeError(part)) add(ownValue(part, 'cause'), `${path}.cause`);
+    else if (!ArrayBuffer.isView(part))
       for (const [key, value] of ownEntries(part))
         if (typeof value === 'object') add(value, /^\d+$/.test(key) ? `${path}[${key}]` : `${path}.${key}`);
   }
@@ -73,46 +75,33 @@ export function restoreKinds({ buffers, dictionaries, frozen }: Kinds): void {
 }
 
 export function differencesOf(parts: Parts): Differences {
-  // An instance with shared memory can come from nowhere else, so its threads open it themselves, with all its parts.
-  const opened: string[] = [];
-  const classes = new Map<unknown, Loss | undefined>(
-    [null, Object.prototype, Array.prototype, Buffer.prototype].map((kept) => [kept, undefined]),
-  );
+  const kept = new Set<unknown>([null, Object.prototype, Array.prototype, Buffer.prototype, MessageChannel.prototype]);
   const losses: Loss[] = [];
   for (const [part, path] of parts) {
-    if (opened.some((owner) => path.startsWith(owner))) continue;
     const prototype = Object.getPrototypeOf(part);
+    if (!kept.has(prototype) && !copiedPrototypes(part).includes(prototype))
+      return { fault: lostClass(part, path), losses };
+    kept.add(prototype);
     const isPlain = prototype === Object.prototype || prototype === null;
     const getter = isPlain && Object.keys(part).find((key) => isAccessor(part, key));
-    if (getter) return { fault: `${path}.${getter} is a getter, but a thread’s copy has only its value.`, losses };
-    if (!classes.has(prototype)) {
-      const isCollection = types.isMap(part) || types.isSet(part);
-      if (!isCollection && sharedRanges(part, types.isProxy).length > 0) {
-        opened.push(`${path}.`);
-        classes.set(prototype, undefined);
-        continue;
-      }
-      const lost = lostPrototypes(part);
-      const [className] = lost.map(nameOfClass);
-      const keys = lost.flatMap(Reflect.ownKeys).map(String);
-      const loss = keys.some((key) => key !== 'constructor') ? { parts: [], path, keys, className } : undefined;
-      classes.set(prototype, loss);
-      if (loss) losses.push(loss);
+    if (getter) {
+      const fault = `${path}.${getter} is a getter, but a thread’s copy has only its value. ${CREATE_IN_THREAD}`;
+      return { fault, losses };
     }
-    classes.get(prototype)?.parts.push(part);
     const keys = unclonedKeys(part).map(String);
-    if (keys.length > 0) losses.push({ parts: [part], path, keys });
+    if (keys.length > 0) losses.push({ part, path, keys });
   }
   return { losses };
 }
 
-function lostPrototypes(instance: object): object[] {
-  const kept = keptPrototypes(instance);
-  return kept ? prototypeChain(instance).filter((owner) => owner !== instance && !kept.includes(owner)) : [];
+function lostClass(instance: object, path: string): string {
+  const name = nameOfClass(Object.getPrototypeOf(instance));
+  const cure = sharedRanges(instance, types.isProxy).length > 0 ? WRAP_IN_THREAD : CREATE_IN_THREAD;
+  return `${path} is an instance of ${name}, but a thread’s copy loses that class. ${cure}`;
 }
 
 function nameOfClass(prototype: object): string {
-  return String(ownValue(ownValue(prototype, 'constructor'), 'name') || 'another prototype');
+  return String(ownValue(ownValue(prototype, 'constructor'), 'name') || 'an unnamed class');
 }
 
 /** Returns the own keys that a clone may lack. Listing those of an array would take too long. */
@@ -124,12 +113,11 @@ function unclonedKeys(part: object): PropertyKey[] {
   );
 }
 
-/** `undefined`: it has a port, which is transferred instead. */
-function keptPrototypes(instance: object): object[] | undefined {
+function copiedPrototypes(instance: object): object[] {
   try {
     return prototypeChain(structuredClone(instance));
   } catch {
-    return undefined;
+    return [Map.prototype, Set.prototype]; // it holds a port, which is transferred instead
   }
 }
 

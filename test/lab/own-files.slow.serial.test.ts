@@ -97,6 +97,29 @@ test.for([
   );
 });
 
+test.for(['', 'async '])('a writer whom %sreaders never let in waits for the whole trial', async (modifier) => {
+  // The readers ask again at once, so the writer sees them pause only after the trial.
+  const file =
+    save(`export default { kind: 'rwlock', create: () => new Int32Array(new SharedArrayBuffer(12)), open: (words) => ({
+    ${modifier}readLock() { for (let n; (n = Atomics.load(words, 0)) < 0 || Atomics.compareExchange(words, 0, n, n + 1) !== n; ); Atomics.add(words, 1, 1); },
+    readUnlock() { Atomics.sub(words, 0, 1); },
+    ${modifier}writeLock() {
+      for (let reads = -1; reads !== (reads = Atomics.load(words, 1)); ) Atomics.wait(words, 2, 0, 200);
+      while (Atomics.compareExchange(words, 0, 0, -1) !== 0);
+    },
+    writeUnlock() { Atomics.store(words, 0, 0); },
+  }) };`);
+  const { mine, ...others } = await measureRows('rwlocks', file, '--section', 'costs');
+  expect([mine, ...Object.values(others)].map(({ error, violations }) => [error, violations.size])).toEqual(
+    Array(2).fill([null, 0]),
+  );
+  expect(
+    mine.cell.scenario.spec.figures?.(mine.trials[0].threads, mine.cell.params, mine.cell.subject.spec),
+  ).toMatchObject({
+    waitCutShort: 1,
+  });
+});
+
 test('a setup whose parameter is no option keeps working, as do keys of the scenario’s own', async () => {
   const file = save(`import { ring } from 'crosscore';
     export const sized = { setup: (bytes = 8) => new Int32Array(new SharedArrayBuffer(bytes)), threads: [(words) => Atomics.load(words, 1)] };

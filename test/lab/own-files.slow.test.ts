@@ -54,6 +54,39 @@ describe('adapters', () => {
     ]);
   });
 
+  const RWLOCK = 'readLock() {}, readUnlock() {}, writeLock() {}, writeUnlock() {}';
+  const QUEUE = 'tryPush() {}, tryPop() {}';
+
+  test.for([
+    ['locks', LOCK, ['mutex()'], true],
+    ['locks', adapter('semaphore', 'acquire() {}, release() {}'), ['semaphore()'], true],
+    ['rwlocks', adapter('rwlock', RWLOCK), ['rwlock()'], true],
+    ['rwlocks', adapter('rwlock', `async ${RWLOCK}`), ['rwlock().readGuardAsync()+writeGuardAsync()'], true],
+    ['barriers', adapter('barrier', 'wait() {}'), ['barrier()'], false],
+    ['counters', adapter('counter', 'add() {}, read() {}'), ['counter()'], false],
+    ['ringbuf', adapter('queue', QUEUE), ['ring()'], false],
+    ['ringbuf', adapter('queue', QUEUE, "producers: 'many'"), ['ring(mpsc-vyukov)', 'ring()'], false],
+    ['ringbuf', adapter('queue', QUEUE, "consumers: 'many'"), ['ring(mpmc-vyukov)', 'ring()'], false],
+    [
+      'ringbuf',
+      adapter('queue', 'async push() {}, async pop() {}', "producers: 'many'"),
+      ['ring(mpmc-vyukov).pushAsync()+popAsync()'],
+      false,
+    ],
+  ] as const)('in %s, adapter %# meets the object that could replace it', async ([lab, text, objects, timesWaits]) => {
+    const { plan } = await plannedFor([lab, ...save({ 'mine.js': text })]);
+    const measured = plan.cells.map(({ subject }) => subject.spec).filter(({ family }) => family === 'object');
+    expect([...new Set(measured.map(({ name }) => name))]).toEqual(objects);
+    expect(plan.cells.some(({ scenario }) => scenario.spec.name.startsWith('waits'))).toBe(timesWaits);
+  });
+
+  test('a queue for several producers is not judged by a faster ring for one', async () => {
+    const times: Record<string, number> = { mine: 100, 'ring(mpsc-vyukov)': 200 };
+    const files = save({ 'mine.js': adapter('queue', QUEUE, "producers: 'many'") });
+    const { headline } = await experiment(['ringbuf', ...files], (name) => times[name] ?? 10);
+    expect(headline).toContain('2.0x as fast as ring(mpsc-vyukov)');
+  });
+
   test('one in CommonJS keeps the fields that Node.js does not detect', async () => {
     const text = `const create = () => new SharedArrayBuffer(4), open = () => ({ lock() {}, unlock() {} });
       module.exports = { create, open, kind: 'lock' };`;

@@ -21,14 +21,16 @@ const ROW = `export const then = spy('then of the module');
   const proxy = new Proxy({}, new Proxy({}, { get: (_, trap) => spy(trap) }));
   const nested = { proxy, heir: Object.create(proxy), secret: new (class { #query = query; })() }, { secret } = nested;
   const run = async ({ word }) => [Atomics.load(word, 0), query, error, pending, table, proxy, nested, secret].length;
-  export const row = spied({ setup: spied(() => data(), []), threads: [spied(run, [])], after() {} });
+  export const row = spied({ setup: spied(() => ({ word: data().word }), []), threads: [spied(run, [])], after() {} });
   export default spied({});`;
 
 test('lab FILE awaits only results', async () => {
   const file = save(`${ROW}${FAKE_CLOCKS}
-    export const awaited = { setup() {}, threads: [() => ({ then: (resolve) => resolve(2) })], items: (count) => count };`);
-  const { row, awaited } = await measureRows(file, '--threads', '1', '--pin', 'none');
+    export const awaited = { setup() {}, threads: [() => ({ then: (resolve) => resolve(2) })], items: (count) => count };
+    export const instance = { setup: data, threads: [() => 1] };`);
+  const { row, awaited, instance } = await measureRows(file, '--threads', '1', '--pin', 'none');
   expect([callsBeside(file), row.error, awaited.error]).toEqual(['', null, null]);
+  expect(instance.error).toContain('an instance of Data');
   const [{ ops, calls }] = awaited.trials[0].threads;
   expect(ops / Number(calls)).toBe(2);
 });

@@ -9,7 +9,7 @@ import { allowsTwoInstances, type FoundAdapter, findAsyncMethods, refusal } from
 import { CPUS_BUSY } from '../conclude/counts.ts';
 import { starvationFinding } from '../conclude/longest-wait.ts';
 import type { TableSpec } from '../conclude/overview.ts';
-import { COSTS_TABLE, WAITS_LOOP } from '../plan/timed-waits.ts';
+import { WAITS_LOOP } from '../plan/timed-waits.ts';
 import type { LabSpec, SectionSpec } from '../spec.ts';
 import { isAdapter, isObject } from '../subject-predicates.ts';
 import { type Calls, isAsync, type Situation, STRATEGIES, situationsOf } from './situations.ts';
@@ -23,15 +23,21 @@ const RING_METHODS: readonly MethodName[] = ['tryPush', 'tryPop', 'pushMany', 'p
 /** The files in bench/adapters with the benchmark loops that await each kind's methods. */
 const ASYNC_LOOPS = {
   lock: ['lock-async.ts', 'lock-waits-async.ts'],
-  rwlock: ['rwlock-async.ts'],
+  rwlock: ['rwlock-async.ts', 'rwlock-waits-async.ts'],
   barrier: ['barrier-async.ts'],
   ring: ['ring-async.ts', 'ping-pong-async.ts'],
   counter: [],
 } as const;
 
+/** The blocking loops that only these labs have. */
+const OWN_LOOPS: Readonly<Partial<Record<MeasuredKind, readonly string[]>>> = {
+  rwlock: ['rwlock-waits.ts'],
+  queue: ['ping-pong-blocking.ts'],
+};
+
 interface Rows {
   readonly added: readonly Row[];
-  /** For each added row, the library's objects that are called in the same way. The default one comes first. */
+  /** For each added row, the library's objects that are called in the same way. Its direct counterpart comes first. */
   readonly objects: readonly (readonly Row[])[];
   readonly builtIn: readonly Row[];
 }
@@ -71,10 +77,10 @@ export async function adapterLab(
   const tables = situations.map((situation) => ({ ...tableOf(situation), detailOf }));
   const reference = objects[0][0].spec.name;
   const findings = tables.flatMap((table, at) =>
-    situations[at].timesWaits ? starvationFinding(table, reference) : [],
+    situations[at].costsTable ? starvationFinding(table, reference) : [],
   );
   const asyncLoops = added.some(isAsync) ? ASYNC_LOOPS[COUNTERPARTS[kind].kind] : [];
-  const loops = [...asyncLoops, ...(kind === 'queue' ? ['ping-pong-blocking.ts'] : [])];
+  const loops = [...asyncLoops, ...(OWN_LOOPS[kind] ?? [])];
   return {
     name: `own-${lab.name}`,
     title: listed([...names, reference]),
@@ -89,8 +95,8 @@ export async function adapterLab(
   };
 }
 
-function tableOf({ id, title, count, timesWaits }: Situation): TableSpec {
-  if (timesWaits) return COSTS_TABLE;
+function tableOf({ id, title, count, costsTable }: Situation): TableSpec {
+  if (costsTable) return costsTable;
   return { name: title, section: id, columns: [{}], count: count ? [count, CPUS_BUSY] : CPUS_BUSY };
 }
 
@@ -117,10 +123,8 @@ function noRoundTrip({ spec: { name } }: Row): Warning {
 
 async function objectRows({ shape }: FoundAdapter<MeasuredKind>, row: Row): Promise<Row[]> {
   const { methods, asyncMethods } = row;
-  const isAlike = ({ spec }: FoundSubject): boolean =>
-    spec.kind !== 'ring' || spec.producers === 1 || (spec.consumers === shape.consumers && spec.otherSide !== 'lock');
   const baselines = await baselinesOf(shape, isAsync(row));
-  return baselines.filter(isAlike).map((found) => ({ ...found, methods, asyncMethods }));
+  return baselines.map((found) => ({ ...found, methods, asyncMethods }));
 }
 
 function builtInRow(found: FoundSubject): Row {
@@ -132,7 +136,7 @@ function builtInRow(found: FoundSubject): Row {
 }
 
 function rowsIn({ scenarioFor }: Situation, { added, objects, builtIn }: Rows): Row[] {
-  const counterparts = added.flatMap((row, at) => (scenarioFor(row) && objects[at].find(scenarioFor)) || []);
+  const counterparts = added.flatMap((row, at) => (scenarioFor(row) ? objects[at] : []));
   return distinct([...added, ...counterparts, ...builtIn].filter(scenarioFor));
 }
 
@@ -141,7 +145,7 @@ function distinct(rows: readonly Row[]): Row[] {
 }
 
 function sectionOf(situation: Situation, rows: readonly Row[]): SectionSpec {
-  const { scenarioFor, waitsScenarioFor, isWantedBy, count, timesWaits, hasStrategies, ...section } = situation;
+  const { scenarioFor, waitsScenarioFor, isWantedBy, count, costsTable, hasStrategies, ...section } = situation;
   const secondLoop = waitsScenarioFor && { ...WAITS_LOOP, ...loopsOf(rows, waitsScenarioFor) };
   return {
     question: 'Which of these is fastest?',

@@ -5,7 +5,6 @@ import { listed } from '../../io/counted.ts';
 import { PROJECT } from '../../io/paths.mjs';
 import { type Reason, reason } from '../../io/reason.ts';
 import type { FoundScenario, FoundSubject, RowFaults } from '../../kernel/registry.ts';
-import { CREATE_IN_THREAD } from '../../user-modules/copies.ts';
 import { faultKindOf, reasonOf } from '../../user-modules/error-reason.ts';
 import { ROW_FAULT, SHARING_FAULT } from '../../user-modules/thrown.ts';
 import { OpenCell } from '../harness/cell.ts';
@@ -40,7 +39,7 @@ export function withFaults(row: OpenedRow, loop: FoundScenario, checkAfter: Afte
 async function faultsOfCalls(row: OpenedRow, loop: FoundScenario, cases: readonly Params[]): Promise<RowFaults> {
   const hook = row.shape.ignoredKeys.find(({ changesCalls }) => changesCalls);
   if (hook) return inAllCases(reason`The lab does not call its ${hook.key}. ${hook.remedy}`);
-  if (row.copyFault) return inAllCases(reason`${row.copyFault} ${CREATE_IN_THREAD}`);
+  if (row.copyFault) return inAllCases(reason`${row.copyFault}`);
   const [smallest] = cases.toSorted((a, b) => a.threads - b.threads);
   const { error, startsWorkers } = await rehearse(row.subject, loop, smallest);
   if (faultKindOf(error) === ROW_FAULT) return inAllCases(reasonOf(error));

@@ -4,7 +4,6 @@ import { counted, listed } from '../../io/counted.ts';
 import type { Cell, Trial, Warning } from '../../results/format/schema.ts';
 import { distinctFunctions } from '../../results/values/function-views.ts';
 import { median } from '../../stats/median.ts';
-import { CREATE_IN_THREAD } from '../../user-modules/copies.ts';
 import { emptyFunctionWarnings } from './empty-function.ts';
 import { callsOf, casesOfRow, type MeasuredFunction, measuredFunctions, totalCalls } from './measured-functions.ts';
 import type { OpenedRow, ScenarioRow } from './subjects.ts';
@@ -26,7 +25,6 @@ export function rowWarnings(rows: readonly OpenedRow[], cells: readonly Cell[], 
   const parallel = rows.filter(({ name }) => casesOfRow(name, cells).some(({ threads }) => threads > 1));
   return [
     ...parallel.flatMap((row) => ownWorkers(row, cells)),
-    ...rows.flatMap((row) => lostMethods(row, cells)),
     ...unequalFunctions(rows),
     ...emptyResults(functions),
     ...unequalBatches(rows, cells),
@@ -49,13 +47,6 @@ export function ignoredKeys(rows: readonly ScenarioRow[]): Warning[] {
     const subjects = entries.map((entry) => entry.subject);
     return warning('ignored-key', `The lab ignores ${key} of ${listed(subjects)}.`, remedy, { subject, subjects, key });
   });
-}
-
-/** A row fails if its rehearsal uses a lost method, so the value of this one is true. */
-function lostMethods({ name, lostClass }: OpenedRow, cells: readonly Cell[]): Warning[] {
-  if (lostClass === undefined || casesOfRow(name, cells).length === 0) return [];
-  const message = `In ${name}, ${lostClass}, but a thread’s copy has lost that class and its methods.`;
-  return warning('lost-methods', message, CREATE_IN_THREAD, { subject: name });
 }
 
 function ownWorkers({ name }: OpenedRow, cells: readonly Cell[]): Warning[] {

@@ -3,8 +3,9 @@
 import type { AnySubject } from '../../contract.ts';
 import { type MeasuredKind, type MethodName, queueMethods } from '../../user-modules/adapter.ts';
 import { type Count, HANDOFFS, SLEEPS } from '../conclude/counts.ts';
+import type { TableSpec } from '../conclude/overview.ts';
 import { atThreads, mostOversubscribed, mostPerCpu } from '../plan/thread-counts.ts';
-import { COSTS_SECTION } from '../plan/timed-waits.ts';
+import { COSTS_SECTION, COSTS_TABLE, HOLD_NS } from '../plan/timed-waits.ts';
 import type { SectionSpec, SweepContext } from '../spec.ts';
 
 /** How a row is called. */
@@ -23,8 +24,8 @@ export interface Situation
     Partial<Pick<SectionSpec, 'question' | 'setup' | 'longTrials' | 'isMostlyWork'>> {
   /** What explains the times. */
   readonly count?: Count;
-  /** Its table has the longest wait and the CPU time beside the time. */
-  readonly timesWaits?: true;
+  /** Its table, if that has the longest wait and the CPU time beside the time. */
+  readonly costsTable?: TableSpec;
   /** The benchmark loop that times the waits, if a flag chooses this section. */
   waitsScenarioFor?(calls: Calls): string | undefined;
   /** It has the built-in strategies even if it is not the first section. */
@@ -61,14 +62,24 @@ const LOCK: readonly Situation[] = [
   { ...ONE_PER_CPU, ...CONTENDED, id: 'contended' },
   { ...UNCONTENDED, scenarioFor: either('uncontended', 'contended-async') },
   { ...OVERSUBSCRIBED, ...CONTENDED },
-  { ...COSTS_SECTION, scenarioFor: waitsScenarioFor, timesWaits: true },
+  { ...COSTS_SECTION, scenarioFor: waitsScenarioFor, costsTable: COSTS_TABLE },
 ];
 
 const SHARING = { scenarioFor: either('sharing', 'sharing-async') };
+/** A writer starves only if the reads overlap, which takes two threads that never write. */
+const WRITER_AMONG_READERS = { threads: 3, readPercent: 100, insideNs: HOLD_NS, writerPauseNs: 10 * HOLD_NS };
 const RWLOCK: readonly Situation[] = [
-  { ...ONE_PER_CPU, ...SHARING, id: 'contended' },
+  { ...ONE_PER_CPU, ...SHARING, id: 'contended', waitsScenarioFor },
   { ...UNCONTENDED, ...SHARING },
-  { ...OVERSUBSCRIBED, ...SHARING },
+  { ...OVERSUBSCRIBED, ...SHARING, waitsScenarioFor },
+  {
+    ...COSTS_SECTION,
+    setup:
+      'Two readers each hold one lock for 20 µs, and ask for it again at once. A writer holds it for 20 µs too, and pauses for 200 µs between its writes. Every acquisition is timed.',
+    sweep: ({ threads }) => (threads.some((count) => count > 1) ? [WRITER_AMONG_READERS] : []),
+    scenarioFor: waitsScenarioFor,
+    costsTable: { ...COSTS_TABLE, name: 'Two readers and a writer that hold the lock for 20 µs at a time' },
+  },
 ];
 
 const EPISODES = { scenarioFor: either('episodes', 'episodes-async'), count: SLEEPS };

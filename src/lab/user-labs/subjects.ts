@@ -41,6 +41,8 @@ const ASYNC_NAMES: Readonly<Partial<Record<MeasuredKind, string>>> = {
   queue: 'ring().pushAsync()+popAsync()',
 };
 
+const ASYNC_SHARED_RING = 'ring(mpmc-vyukov).pushAsync()+popAsync()';
+
 const MUST_SETTLE = `If its function returns a promise or thenable, that must settle. ${TIME_CALL_ALONE}`;
 const KEEP_LISTENING =
   'Unlike a MessagePort, a BroadcastChannel or an emitter drops events between two calls of once(). If a thread awaits one, ' +
@@ -61,8 +63,6 @@ export interface OpenedRow extends ScenarioRow {
   readonly hasPorts: boolean;
   /** Why a thread's copy cannot stand in for the data. */
   readonly copyFault?: string | undefined;
-  /** A clause about the first instance whose copies lack its methods. */
-  readonly lostClass?: string | undefined;
 }
 
 type About = Pick<AnySubject, 'kind' | 'name' | 'title' | 'family' | 'control'>;
@@ -94,13 +94,11 @@ export async function openRow(row: ScenarioRow, params: Params, create: Creator)
     const { shared, ports, differences } = create({ ...params, threads }, shape.name);
     for (const port of portsAt(ports)) port.close();
     const sharesMemory = sharedRanges(shared).length > 0;
-    const lost = differences?.losses.find(({ className }) => className);
     return {
       ...row,
       subject: { ...subject, sharesMemory },
       hasPorts: ports.length > 0,
       copyFault: differences?.fault,
-      lostClass: lost && `${lost.path} is an instance of ${lost.className}`,
     };
   } catch {
     return { ...row, subject, hasPorts: false }; // the run reports the failure, and measures the other rows
@@ -113,15 +111,24 @@ export function emptySubject({ name, exportName }: EmptyFunction): Promise<Found
   return subjectOf({ prepared, exportName, isScenario: true }, about, 'function');
 }
 
-/** The library's objects of the same kind, the default one first. Each is called in the same way as the user's. */
+/** The library's objects that a user's is compared with, its direct counterpart first. Each is called in the same way as the user's. */
 export async function baselinesOf(shape: Shape<MeasuredKind>, isAsync: boolean): Promise<readonly FoundSubject[]> {
   const { kind, name, ...exports } = COUNTERPARTS[shape.kind];
+  const isSharedQueue = kind === 'ring' && (shape.producers === 'many' || shape.consumers === 'many');
   const exportName = isAsync ? exports.async : exports.blocking;
-  if (exportName === undefined) return (await objectsOf(kind)).subjects;
-  const called = (isAsync && ASYNC_NAMES[shape.kind]) || name;
-  const promises = promisesOf({ ...shape, producers: 1, consumers: 1 });
-  const about = { ...promises, name: called, title: `The library’s ${called}`, family: 'object' };
-  return [await subjectOf({ prepared: builtIn('library.ts'), exportName }, about, 'object')];
+  if (exportName === undefined) {
+    const sharedRing = shape.consumers === 'many' ? 'ring(mpmc-vyukov)' : 'ring(mpsc-vyukov)';
+    const { subjects } = await objectsOf(kind);
+    const names = isSharedQueue ? [sharedRing, name] : [name];
+    return names.flatMap((wanted) => subjects.filter(({ spec }) => spec.name === wanted));
+  }
+  if (isSharedQueue) return [await libraryAdapter('asyncSharedRing', ASYNC_SHARED_RING, shape)];
+  return [await libraryAdapter(exportName, (isAsync && ASYNC_NAMES[shape.kind]) || name, shape)];
+}
+
+function libraryAdapter(exportName: string, name: string, shape: Shape<MeasuredKind>): Promise<FoundSubject> {
+  const about = { ...promisesOf(shape), name, title: `The library’s ${name}`, family: 'object' };
+  return subjectOf({ prepared: builtIn('library.ts'), exportName }, about, 'object');
 }
 
 /** @param file - in bench/adapters. */

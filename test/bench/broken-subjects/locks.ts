@@ -107,20 +107,25 @@ const LOCKS: Example[] = [
 
 const [FIRST, SECOND] = [GUARDED, GUARDED + 1];
 
-const RWLOCK = {
-  subject: () => ({ readLock: () => 0, readUnlock() {}, writeLock: () => 0, writeUnlock() {} }),
-  smallest: { threads: 1, readPercent: 0, insideNs: 0, outsideNs: 0 },
-  verified: { '*': ['errors', 'sum'] },
-  faults: [
+/** @param second - the word that a writer increments last. */
+function rwlockFaults(second: number): Played['faults'] {
+  return [
     ...corrupted(
       { name: 'admits a reader during a write', method: 'readLock', isError: true, when: (p) => p.readPercent > 0 },
       ({ control }) => [control, FIRST],
     ),
     ...corrupted({ name: 'loses a write', method: 'writeLock', when: (p) => p.readPercent < 100 }, ({ control }) => [
       control,
-      SECOND,
+      second,
     ]),
-  ],
+  ];
+}
+
+const RWLOCK = {
+  subject: () => ({ readLock: () => 0, readUnlock() {}, writeLock: () => 0, writeUnlock() {} }),
+  smallest: { threads: 1, readPercent: 0, insideNs: 0, outsideNs: 0 },
+  verified: { '*': ['errors', 'sum'] },
+  faults: rwlockFaults(SECOND),
 } satisfies Partial<Played>;
 
 const RWLOCKS: Example[] = [
@@ -134,6 +139,13 @@ const RWLOCKS: Example[] = [
     faults: [...RWLOCK.faults, admitsOthers([1, 2, 3, 4, 5, 6], ({ insideNs }) => insideNs > 0)],
   },
   { ...RWLOCK, file: 'adapters/rwlock-async', variants: [{ threads: 3, readPercent: 100 }] },
+  ...['adapters/rwlock-waits', 'adapters/rwlock-waits-async'].map((file) => ({
+    ...RWLOCK,
+    file,
+    smallest: { ...RWLOCK.smallest, writerPauseNs: 0 },
+    variants: [{ threads: 3, readPercent: 100, writerPauseNs: 10 }],
+    faults: rwlockFaults(GUARDED + 3),
+  })),
 ];
 
 const [IS_LAST, ARRIVALS] = [GUARDED, GUARDED + 1];

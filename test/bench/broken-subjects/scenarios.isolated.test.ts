@@ -55,7 +55,7 @@ const load = (file: string): Promise<ScenarioModule> => import(pathToFileURL(joi
 
 test('every scenario has broken subjects', () => {
   const folders = Object.values(KINDS).map(({ scenarios }) => `${scenarios}/[!_]*.ts`);
-  const files = globSync([...folders, 'bench/adapters/{*-async,repeat}.ts'], { cwd: PROJECT });
+  const files = globSync([...folders, 'bench/adapters/{*-async,repeat,rwlock-waits}.ts'], { cwd: PROJECT });
   const names = files.map((file) => file.replaceAll('\\', '/').slice('bench/'.length, -'.ts'.length));
   expect(new Set(names)).toEqual(new Set([...EXAMPLES.map(({ file }) => file), ...Object.keys(UNVERIFIED)]));
 });

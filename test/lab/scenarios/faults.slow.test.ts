@@ -100,6 +100,7 @@ const KINDS: [string, RegExp, string[], string[]][] = [
       '(point) => point.norm, () => Object.freeze(new Point())',
       '(point) => point.move(), () => new Plain()',
       '(points) => String(points[1]), () => [new Plain(), new Plain()]',
+      '(points) => points.length + points[0].x, () => [new Plain()]',
       '(counts) => counts.get(1), () => new Counts()',
       "(error) => error.code, () => Object.assign(new Error(), { code: 'E' })",
       "(data) => data[Symbol.for('id')], () => ({ [Symbol.for('id')]: 1 })",
@@ -107,8 +108,7 @@ const KINDS: [string, RegExp, string[], string[]][] = [
     [
       '() => Object.keys(bare)',
       'Object.keys, () => new Map([[1, [Object.create(null)]]])',
-      '(point) => point.x /* instanceof Plain */, () => new Plain()',
-      '(points) => points.length + points[0].x, () => [new Plain()]',
+      '(point) => point.x /* instanceof Plain */, () => ({ ...new Plain() })',
       '(error) => error.message, () => new Error()',
       '(own) => own.run(() => 1), () => mutex()',
     ],

@@ -43,11 +43,22 @@ test('no scenario is skipped without a word', async () => {
   await expect(plannedFor([typo])).rejects.toThrow(/'group\.1' needs threads/);
 });
 
-test('data that cannot be cloned fails its row, and a lost class that no call uses does not', async () => {
-  const file = save(`class Point { x = 1; toString() {} }
-    export const callback = row(({ run }) => run(), () => ({ run() {} })), point = row(({ x }) => x, () => new Point());`);
-  const { callback, point } = await measureRows(file, ...FLAGS);
-  expect([callback.error, point.error]).toEqual([expect.stringContaining('variable of the module'), null]);
+test('data that cannot be cloned fails its row', async () => {
+  const file = save('export const callback = row(({ run }) => run(), () => ({ run() {} }));');
+  expect((await measureRows(file, ...FLAGS)).callback.error).toContain('variable of the module');
+});
+
+test('an instance fails its row if the copy loses its class, whatever the calls do', async () => {
+  const file = save(`class Point { x = 1 }
+    const own = new Point();
+    export const tested = row(([point]) => point instanceof Point, () => [new Point()]);
+    export const inThread = row(() => own instanceof Point);`);
+  const { tested, inThread } = await measureRows(file, ...FLAGS);
+  expect([tested.error, tested.trials]).toEqual([
+    expect.stringMatching(/setup\(\)\[0\].*Point.*variable of the module/),
+    [],
+  ]);
+  expect(inThread.error).toBeNull();
 });
 
 test('the ticks and microtasks of every function run between its batches', async () => {
@@ -62,10 +73,10 @@ test('the ticks and microtasks of every function run between its batches', async
   expect([object.error, number.error, awaited.error]).toEqual([null, null, null]);
 });
 
-test('a null prototype is kept, and a comment decides nothing', async () => {
-  const file = save(`class Point { x = 1 } // instanceof Point
-    const check = ({ groups, point }) => { if ('toString' in groups || !Object.isFrozen(groups)) throw new Error('copied'); return point.x; };
-    export const grouped = row(check, () => ({ groups: Object.freeze(Object.groupBy([1], String)), point: new Point() }));`);
+test('a null prototype is kept', async () => {
+  const file =
+    save(`const check = ({ groups }) => { if ('toString' in groups || !Object.isFrozen(groups)) throw new Error('copied'); };
+    export const grouped = row(check, () => ({ groups: Object.freeze(Object.groupBy([1], String)) }));`);
   expect((await measureRows(file, ...FLAGS)).grouped.error).toBeNull();
 });
 

@@ -43,7 +43,7 @@ test('thenables are awaited, from the first call on or once they appear', async 
   const [{ ops, calls }] = mixed.trials[0].threads;
   expect(ops / Number(calls)).toBe(2);
   expect(both.error).toBeNull();
-  expect(lazy.error, 'the result of setup is data, whatever methods its class has').toBeNull();
+  expect(lazy.error, 'the result of setup is data, and is not awaited').toContain('an instance of Query');
 });
 
 test('a thenable that never settles or that is rejected fails its row', async () => {
