@@ -19,7 +19,6 @@ export default {
   4: [
     {
       asks: 'ranking',
-      notModelled: 'retries of a tight CAS loop',
       among: eachOf(['fetch-add', 'cas-loop', 'cas-backoff', 'locked'], {
         section: 'one-word',
         threads: 2,

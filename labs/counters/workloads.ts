@@ -24,9 +24,8 @@ const MAX_FULLY_SIMULATED_CPUS = 16;
 
 const isCombining = named('combining');
 
-/** A default simulation leaves out the CAS loops, whose retries it does not model, and on many CPUs combining. */
+/** A default simulation of many CPUs leaves out combining. */
 export function isWorthRunning(context: SweepContext, counter: CounterSpec): boolean {
-  if (counter.family === 'compare-and-swap') return !(context.isSimulated && context.isBrief);
   return !isCombining(counter) || !isLargeSimulation(context);
 }
 

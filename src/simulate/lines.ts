@@ -1,8 +1,8 @@
 /**
  * The cache lines of a simulated machine: which CPUs have a copy, who has changed it, and which requests wait for it.
  *
- * A request travels to the line's home, from there to the owner, and back with the line: three legs of about equal
- * length. Home serves one request that moves a line at a time. Requests from other caches queue at home, those of CPUs
+ * A request travels to the line's home, from there to the owner, and back with the line. Only the first, short
+ * leg overlaps the previous transfer. Home serves one request that moves a line at a time. Requests from other caches queue at home, those of CPUs
  * that share the owner's last cache queue there, and are served first if they came before the line leaves.
  */
 import type { Random } from '../stats/random.ts';
@@ -15,8 +15,13 @@ export interface Ring extends Transfer {
   readonly isNear: boolean;
 }
 
-/** Of a latency. */
-export const LEG = 1 / 3;
+/**
+ * The share of a latency in which the request travels to the line's home. A handoff hides it, and on the gallery's machines
+ * a load of a modified line takes at most a quarter longer than a handoff.
+ */
+export const REQUEST_LEG = 1 / 8;
+/** The share of each of the other two legs. */
+export const LEG = (1 - REQUEST_LEG) / 2;
 /** Latencies vary by up to this share, so that threads do not run in lockstep. */
 export const JITTER = 0.05;
 /** Home serves the next request this much sooner than the new owner is done: before its next access. */

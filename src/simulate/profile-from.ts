@@ -31,9 +31,6 @@ export function profileFrom(latency: LabResult, lineState: LabResult, usual: Mac
   const handoffs = figuresOf(latency).filter(({ cell }) => has(cell, 'writes', 'compare-exchange'));
   const loads = figuresOf(lineState).filter(({ cell }) => has(cell, 'needs', 'copy') && cell.params.chained === 1);
   const inState = (state: number) => loads.filter(({ cell }) => cell.params.state === state);
-  const updates = figuresOf(latency).filter(
-    ({ cell }) => has(cell, 'needs', 'ownership') && has(cell, 'atomic', 'atomic') && cell.threads === 1,
-  );
   const memory = typical(inState(MEMORY));
   const transfer: MachineProfile['costs']['transfer'] = {};
   for (const [at, those] of Map.groupBy(handoffs, ({ cell }) => distance(cell))) {
@@ -55,7 +52,7 @@ export function profileFrom(latency: LabResult, lineState: LabResult, usual: Mac
     lineBytes: usual.lineBytes,
     costs: {
       ...usual.costs,
-      atomic: typical(updates),
+      atomic: measuredAtomicNs(latency),
       transfer,
       memory: { near: memory, far: rounded((memory * far) / near) },
     },
@@ -65,6 +62,13 @@ export function profileFrom(latency: LabResult, lineState: LabResult, usual: Mac
       `${commandLine('calibrate', '--profile')} on ${latency.startedAt.slice(0, 10)}; costs that it does not measure are those of the ${usual.title}`,
     ],
   };
+}
+
+/** Returns the typical time of an atomic update of a line that the CPU owns. */
+export function measuredAtomicNs(latency: LabResult): number {
+  const updates = latency.subjects.filter(({ facts }) => facts.needs === 'ownership' && facts.atomic === 'atomic');
+  const names = new Set(updates.map(({ name }) => name));
+  return typical(figuresOf(latency).filter(({ cell }) => names.has(cell.subject) && cell.threads === 1));
 }
 
 function figuresOf(record: LabResult): Figure[] {

@@ -1,5 +1,6 @@
 /** What a simulated machine costs. All times are in nanoseconds. */
 import { z } from 'zod';
+import { CALIBRATED_PAUSE_NS } from '../kernel/pause-calibration.ts';
 import { DISTANCES } from '../machine/distance.ts';
 
 const ns = z.number().min(0).max(1e9);
@@ -27,10 +28,10 @@ const costs = z.strictObject({
   access: step,
   /** An atomic store or update of a line that the CPU owns. */
   atomic: step,
-  /** An iteration of a loop that computes without access to shared words. */
+  /** An iteration of a loop that computes without access to shared words. A branch costs a quarter of it. */
   turn: ns,
-  /** The spin hint of src/atomics/pause.ts. */
-  pause: step,
+  /** The spin hint of src/atomics/pause.ts. By default it takes as long as in the labs' WebAssembly. */
+  pause: step.default(CALIBRATED_PAUSE_NS),
   /** A read of the clock. */
   clock: step,
   /** Of a line between two CPUs, by distance; one that is left out costs as much as the next one further away. */

@@ -2,7 +2,7 @@
 import { DISTANCES, type Distance, distanceOf, type Located } from '../machine/distance.ts';
 import { SourceRefused } from '../machine/topology/source-refused.ts';
 import type { Cpu } from '../machine/types.ts';
-import { JITTER, LEG, type Ring, SOONER_NS } from './lines.ts';
+import { JITTER, REQUEST_LEG, type Ring, SOONER_NS } from './lines.ts';
 import type { MachineProfile, Transfer } from './profile.ts';
 
 /** Latencies in the middle of their range take as long as the profile says. */
@@ -24,7 +24,7 @@ export function ringsAround(self: number, cpus: readonly Cpu[], { costs }: Machi
     if (!ring) {
       const { modified, clean } = transferAt(costs.transfer, distance);
       // A handoff is an operation and two of the three ways: the request is already there when the other CPU is done.
-      const latency = Math.max(0, modified - costs.atomic + SOONER_NS) / (1 - LEG) / TYPICAL;
+      const latency = Math.max(0, modified - costs.atomic + SOONER_NS) / (1 - REQUEST_LEG) / TYPICAL;
       const isNear = DISTANCES.indexOf(distance) <= DISTANCES.indexOf('same-l3');
       ring = {
         modified: latency,

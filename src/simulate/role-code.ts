@@ -55,8 +55,8 @@ export interface RoleCode {
   /** The number of a thread's slots. All zero: it has not started. */
   readonly slots: number;
   readonly sites: readonly Site[];
-  /** Runs private code up to the next step. `own`: where the thread's own words are in `state`. */
-  advance(state: Int32Array, base: number, own: number): void;
+  /** Runs private code up to the next step, and returns the number of its branches. `own`: where the thread's own words are in `state`. */
+  advance(state: Int32Array, base: number, own: number): number;
 }
 
 /** Of recursion: a tree with a fan-in of 4 has five levels for 1,024 threads, the most that a lab runs. */

@@ -17,11 +17,6 @@ export function isAlone(op: number): boolean {
   return op === OP.PAUSE || op === OP.NOW || op === SIM_OP.SELF || op === SIM_OP.STEPS_FOR;
 }
 
-/** Does the step need a line? */
-export function isAccess(op: number): boolean {
-  return op === OP.READ || op === OP.LOAD || op === OP.COMPARE_EXCHANGE || op === OP.EXCHANGE;
-}
-
 /** On x86 an atomic load is a plain one; an atomic store is an exchange. */
 export function isPlain(op: number): boolean {
   return op === OP.WRITE || op === OP.READ || op === OP.LOAD;

@@ -6,7 +6,7 @@ import { recordedRun } from '../results/recorded-runs.ts';
 test("a control is tinybench's fastest sample per step, under its released name and unit", () => {
   const runSync = vi.spyOn(Bench.prototype, 'runSync');
   onTestFinished(() => runSync.mockRestore());
-  const controls = takeControls();
+  const controls = takeControls(new Map());
   const released = recordedRun('ringbuf').controls.slice(0, 2);
   expect(released).toMatchObject(controls.map(({ name, unit }) => ({ name: `${name}, before`, unit })));
   for (const [at, { value }] of controls.entries()) {

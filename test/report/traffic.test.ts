@@ -34,10 +34,10 @@ test('the counts survive the result file, a series and new conclusions', async (
   expect(traffic).toEqual(JSON.parse(JSON.stringify(record.traffic)));
 });
 
-test('a CAS loop of the user is not drawn either', () => {
+test('a CAS loop of the user is drawn like any other counter', () => {
   const request = { ...measured.request!, choice: { ...measured.request!.choice, mine: ['cas-backoff', 'locked'] } };
   const { drawn } = chooseCases({ ...lab.traffic!, diagrams: [] }, plan, { ...measured, request });
-  expect(drawn.map(({ name }) => name)).toEqual(['locked']);
+  expect(drawn.map(({ name }) => name)).toEqual(['cas-backoff', 'locked']);
 });
 
 test('a result without counts has no diagrams', () => {

@@ -4,21 +4,25 @@ import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { shownSummaries } from '../../src/report/charts/shown-summaries.ts';
 import { renderTable } from '../../src/report/terminal/table.ts';
 import { isRankable } from '../../src/results/caveats/ranking-rule.ts';
+import { readResult } from '../../src/results/format/read-result.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { subjects } from '../labs/invented-runs.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 
 const real = recordedRun('xeon/counters');
-const simulated: LabResult = { ...real, cells: real.cells.map((cell) => ({ ...cell, simulated: true })) };
+const cells = real.cells.map((cell) => ({ ...cell, simulated: true }));
+const simulatedIn = (schemaVersion: string) => readResult(JSON.stringify({ ...real, schemaVersion, cells }));
+const simulated = simulatedIn('2.1');
+const conclusions = (record: LabResult): string => JSON.stringify(concluded(lab, record, subjects).overview);
 const CONTENDED_LOOP = /cas-(loop|backoff)\/wasm\/2/;
 
-test('a simulation concludes nothing about contended CAS loops', () => {
-  const conclusions = (record: LabResult): string => JSON.stringify(concluded(lab, record, subjects).overview);
+test('only a simulation of an old release concludes nothing about contended CAS loops', () => {
+  expect(conclusions(simulatedIn('2.2'))).toMatch(CONTENDED_LOOP);
   expect(conclusions(real)).toMatch(CONTENDED_LOOP);
   expect(conclusions(simulated)).not.toMatch(CONTENDED_LOOP);
 });
 
-test('a simulated CAS loop has a time only with one thread', () => {
+test('in an old simulation, a CAS loop has a time only with one thread', () => {
   const summary = shownSummaries(simulated).find(({ section }) => section.id === 'one-word')!;
   const table = renderTable(summary, { columns: 100, colour: false });
   expect(table).toMatch(/cas-loop +[\d.]+\sns +not modelled/);

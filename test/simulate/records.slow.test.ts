@@ -66,10 +66,10 @@ test('an event that only one side has is an error, and one that neither has is n
   expect(countError(0, 0.001)).toBeUndefined();
 });
 
-test('the comparison reveals that only a real CAS loop fails', async () => {
+test('the comparison has the failed attempts of a real and of a simulated CAS loop', async () => {
   const record = recordedRun('xeon/counters');
   const cells = record.cells.filter(({ subject, threads }) => subject === 'cas-loop' && threads === 2);
   const [loop] = await Array.fromAsync(compareRecord(registry, machine, { ...record, cells }));
   expect(loop.measuredCounts.failedAttempts).toBeGreaterThan(0.2);
-  expect(loop.simulatedCounts.failedAttempts).toBe(0);
+  expect(loop.simulatedCounts.failedAttempts).toBeGreaterThan(0.2);
 });

@@ -1,6 +1,7 @@
 /** The kernels that runs need. */
+import { join } from 'node:path';
 import { buildKernels } from '../../kernel/build.ts';
-import { discover } from '../../kernel/registry.ts';
+import { discover, PROJECT } from '../../kernel/registry.ts';
 import type { KernelRequest } from '../../kernel/sources.ts';
 import { readTopology } from '../../machine/topology.ts';
 import { openSource } from '../../machine/topology-source.ts';
@@ -15,6 +16,9 @@ export interface CompileProgress {
 type Planned = Pick<Plan, 'cells' | 'control'>;
 type Compiled = Pick<PlannedCell, 'id' | 'scenario' | 'subject'>;
 
+/** The id of the kernel that times an atomic operation. Every run that compiles a kernel has it. */
+export const ATOMIC_LOOP = 'control/atomic-add';
+
 const binaries = new WeakMap<WebAssembly.Module, Uint8Array>();
 
 /** Returns the bytes of a module from `compilePlan`. */
@@ -22,7 +26,7 @@ export function binaryOf(module: WebAssembly.Module): Uint8Array | undefined {
   return binaries.get(module);
 }
 
-/** Compiles the kernels of all WebAssembly cells and of the control, by id; each pair of scenario and subject is compiled once. */
+/** Compiles the kernels of all WebAssembly cells and of the controls, by id; each pair of scenario and subject is compiled once. */
 export async function compilePlan(plan: Planned, progress: CompileProgress): Promise<Map<string, WebAssembly.Module>> {
   const cells = compiledCells(plan);
   const unique = kernelsOf(cells);
@@ -32,7 +36,9 @@ export async function compilePlan(plan: Planned, progress: CompileProgress): Pro
   progress.end();
   const modules = new Map([...unique.keys()].map((key, i) => [key, new WebAssembly.Module(wasm[i])]));
   for (const [i, module] of [...modules.values()].entries()) binaries.set(module, wasm[i]);
-  return new Map(cells.map((cell) => [cell.id, modules.get(keyOf(cell)) as WebAssembly.Module]));
+  const kernels = new Map(cells.map((cell) => [cell.id, modules.get(keyOf(cell)) as WebAssembly.Module]));
+  const atomicLoop = modules.get(ATOMIC_LOOP);
+  return atomicLoop ? kernels.set(ATOMIC_LOOP, atomicLoop) : kernels;
 }
 
 /** A machine on which every lab has something to measure. */
@@ -53,12 +59,14 @@ function compiledCells({ cells, control }: Planned): Compiled[] {
 }
 
 function kernelsOf(cells: readonly Compiled[]): Map<string, KernelRequest> {
-  return new Map(
+  const requests = new Map<string, KernelRequest>(
     cells.map((cell) => [
       keyOf(cell),
       { entry: cell.scenario.path, subject: cell.subject.path, calibratesPause: true },
     ]),
   );
+  if (cells.length > 0) requests.set(ATOMIC_LOOP, { entry: join(PROJECT, 'src/lab/measure/atomic-loop.ts') });
+  return requests;
 }
 
 function keyOf({ scenario, subject }: Compiled): string {

@@ -1,6 +1,6 @@
 /**
- * Did the machine move during the run? Two figures that no subject touches, taken on the main thread before and after:
- * dependent integer arithmetic (the clock) and an atomic add on a line that no other thread uses. Each trial has a third one.
+ * Did the machine move during the run? Figures that no subject touches, taken on the main thread before and after: dependent
+ * integer arithmetic (the clock), and an atomic add on a line that no other thread uses, in each backend. Each trial also has a round trip.
  */
 import { Bench } from 'tinybench';
 import { Arena } from '../../arena.ts';
@@ -9,6 +9,7 @@ import { instantiate } from '../../kernel/instantiate.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { median } from '../../stats/median.ts';
 import type { Plan } from '../plan/plan.ts';
+import { ATOMIC_LOOP } from './compile-plan.ts';
 import type { CellRun } from './run.ts';
 
 /** V8 optimizes a control on another thread, which can take longer than a few runs. */
@@ -17,11 +18,25 @@ const MIN_REPEATS = 7;
 const STEPS = 200_000;
 const PAUSE_CALIBRATIONS = 5;
 
-export function takeControls(): LabResult['controls'] {
-  return [
+/** @param kernels - from `compilePlan`. */
+export function takeControls(kernels: ReadonlyMap<string, WebAssembly.Module>): LabResult['controls'] {
+  const controls = [
     { name: 'alu', value: fastest(alu), unit: 'ns' },
     { name: 'uncontended-atomic-add', value: fastest(atomicAdd), unit: 'ns' },
   ];
+  const atomicLoop = kernels.get(ATOMIC_LOOP);
+  if (atomicLoop) controls.push({ name: 'wasm-atomic-add', value: timeWasmAdd(atomicLoop), unit: 'ns' });
+  return controls;
+}
+
+/** JavaScript's atomic add is a call, which can cost several times as much as the instruction. */
+function timeWasmAdd(kernel: WebAssembly.Module): number {
+  const arena = new Arena([1]);
+  const words = arena.words(arena.offsets[0], 1);
+  const { add } = instantiate(kernel, arena.memory);
+  return fastest(function wasmAdd() {
+    add(words, STEPS);
+  });
 }
 
 /** Times a pause in JavaScript, and in the first of the run's kernels that pauses. */

@@ -39,7 +39,7 @@ export interface Host {
     progress: CompileProgress,
   ): Promise<Pick<RunOptions, 'openCell'> & { readonly kernels: ReadonlyMap<string, WebAssembly.Module> }>;
   /** Figures by which a reader sees whether the machine changed during the run. */
-  controls(): LabResult['controls'];
+  controls(kernels: ReadonlyMap<string, WebAssembly.Module>): LabResult['controls'];
   pauseNs?(kernels: Iterable<WebAssembly.Module>): LabResult['pauseNs'];
   /** They show what other programs use. Absent: the machine has no other programs. */
   readonly cpuCounters?: CpuCounters;

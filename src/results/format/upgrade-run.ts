@@ -4,8 +4,8 @@
  */
 
 import { armName } from '../../machine/environment/arm-names.ts';
-import { isDrawable } from '../caveats/cas-loops.ts';
 import { isSimulated } from '../caveats/model-error.ts';
+import { isTightCasLoop } from '../caveats/unmodelled-algorithms.ts';
 import { fastestControl } from '../values/pause-time.ts';
 import type { RunFields } from './schema.ts';
 import { upgradeCases } from './upgrade-cases.ts';
@@ -24,7 +24,7 @@ const STEPS = [
   upgradePauses,
   upgradeDistances,
   upgradeLaws,
-  upgradeDiagrams,
+  upgradeSimulation,
   upgradeErrors,
   upgradeCases,
   upgradePlans,
@@ -104,9 +104,12 @@ function upgradeLaws(run: RunFields): RunFields {
   return { ...run, sections };
 }
 
-/** Release 0.8.0 stored a diagram of a CAS loop that never fails, which the simulator cannot draw truthfully. */
-function upgradeDiagrams(run: RunFields): RunFields {
+/** Before 2.2, a simulated tight CAS loop never failed. Release 0.8.0 stored a diagram of such a loop. */
+function upgradeSimulation(run: RunFields): RunFields {
+  if (!/^(1\.\d+|2\.[01])$/.test(run.schemaVersion)) return run;
   const { traffic } = run;
-  if (traffic === undefined) return run;
-  return { ...run, traffic: { ...traffic, diagrams: traffic.diagrams.filter(({ cell }) => isDrawable(run, cell)) } };
+  const casLoops = new Set(run.cells.filter((cell) => isTightCasLoop(cell, run)).map(({ id }) => id));
+  const diagrams = traffic?.diagrams.filter(({ cell }) => !casLoops.has(cell)) ?? [];
+  const drawn = traffic ? { ...run, traffic: { ...traffic, diagrams } } : run;
+  return isSimulated(run) ? { ...drawn, hasOldSimulation: true } : drawn;
 }

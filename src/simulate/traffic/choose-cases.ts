@@ -2,7 +2,6 @@
 import type { Params } from '../../contract.ts';
 import type { Plan, PlannedCell } from '../../lab/plan/plan.ts';
 import type { TrafficSpec } from '../../lab/spec.ts';
-import { isDrawable } from '../../results/caveats/cas-loops.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { cpusOf } from '../../results/values/usable-cpus.ts';
 import { failureOf } from '../../results/values/value.ts';
@@ -34,17 +33,16 @@ export function chooseCases(
   const counted = eligible.filter((cell) => cell.threads === threads);
 
   const candidates = spec.diagramThreads === undefined ? counted : [...counted, ...eligible];
-  const drawable = candidates.filter(({ id }) => isDrawable(record, id));
   const declared = spec.diagrams.flatMap((diagram) => {
     const names = [diagram.subject].flat();
     const cell = names
-      .flatMap((name) => drawable.filter((candidate) => matches(candidate, name, diagram.params)))
+      .flatMap((name) => candidates.filter((candidate) => matches(candidate, name, diagram.params)))
       .at(0);
     const { caption, focus, roundEndsWith } = diagram;
     return cell ? { cell, name: diagram.name ?? cell.subject.spec.name, caption, focus, roundEndsWith } : [];
   });
   const ofUser = own.flatMap((name) => {
-    const cell = drawable.find(({ subject }) => subject.spec.name === name);
+    const cell = candidates.find(({ subject }) => subject.spec.name === name);
     return cell ? { cell, name, caption: cell.subject.spec.title } : [];
   });
   return { counted, drawn: [...declared, ...ofUser.slice(0, MAX_OWN_DIAGRAMS)] };

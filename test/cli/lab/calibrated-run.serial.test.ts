@@ -5,6 +5,7 @@ import { shortDuration } from '../../../src/io/quantity.ts';
 import { compilePlan } from '../../../src/lab/measure/compile-plan.ts';
 import { measureLab, type PlannedLab } from '../../../src/lab/measure/measure.ts';
 import { renderReport } from '../../../src/report/page/page.ts';
+import { fastestControl } from '../../../src/results/values/pause-time.ts';
 import { atOneDistance } from '../../../src/results/values/trials-at-distance.ts';
 import { planRows } from '../../lab/scenarios/measure-rows.ts';
 
@@ -28,6 +29,7 @@ test('on this machine', async () => {
 
   const record = await measureBriefly(planned);
   expect(record.pauseNs).toEqual({ js: expect.any(Number), wasm: expect.any(Number) });
+  expect(fastestControl(record, 'wasm-atomic-add')).toBeGreaterThan(0);
   const backoffNs = record.cells[0].params.pauses * Number(record.pauseNs?.wasm);
   expect(record.overview?.tables[0].notes.join(' ')).toContain(shortDuration(backoffNs));
   const { page } = await renderReport(record, { fileName: 'run.json', sha256: '' });

@@ -12,7 +12,7 @@ import { type Tree, treeText, type Variable } from './tree.ts';
  * The body of `advance(S, b)`, and the sites that it refers to by index.
  *
  * @param tellsTurns - at each stop, SLOT.CALL has the number of iterations without a step since the last one: the caller
- *   charges time for them, and long computations are meant.
+ *   charges time for them, and long computations are meant. `advance` then also returns the number of branches that it executed.
  */
 export function emit(
   entry: Block,
@@ -62,7 +62,7 @@ class Emitter {
       if (block === this.#entry || block.end.is === 'done' || (comingFrom.get(block) ?? 0) > 1)
         this.#labels.set(block, this.#labels.size);
     const cases = [...this.#labels].map(([block, label]) => `case ${label}: {\n${this.#block(block)}}`);
-    const locals = [...this.#locals.values(), 'turns', 'i', 'pc'].map((name) => `${name} = 0`);
+    const locals = [...this.#locals.values(), 'turns', 'branches', 'i', 'pc'].map((name) => `${name} = 0`);
     return [
       `let ${locals.join(', ')};`,
       `const r = S[b + ${SLOT.RESULT}];`,
@@ -71,7 +71,7 @@ class Emitter {
       'for (;;) {',
       'switch (pc) {',
       ...cases,
-      'default: return;',
+      `default: ${this.#return()}`,
       '}',
       '}',
     ].join('\n');
@@ -86,8 +86,10 @@ class Emitter {
   #end(block: Block): string {
     const { end } = block;
     if (end.is === 'jump') return this.#goTo(end.to);
-    if (end.is === 'branch')
-      return `if (${this.#text(end.test)}) {\n${this.#goTo(end.yes)}} else {\n${this.#goTo(end.no)}}\n`;
+    if (end.is === 'branch') {
+      const count = this.#tellsTurns ? 'branches++;\n' : '';
+      return `${count}if (${this.#text(end.test)}) {\n${this.#goTo(end.yes)}} else {\n${this.#goTo(end.no)}}\n`;
+    }
     if (end.is === 'step') return this.#step(block, end);
     if (end.is === 'fault') return this.#fault(end.fault, '0', end);
     const isDone = end.is === 'done';
@@ -144,7 +146,7 @@ class Emitter {
   #fault(fault: number, index: string, origin: Origin): string {
     const place = { site: this.#siteNumber(origin), call: origin.call };
     const header = this.#header({ op: OP.FAULT, a: `${fault}`, b: index, ...place });
-    return `${header}S[b + ${SLOT.PC}] = ${FAULTED};\nreturn;\n`;
+    return `${header}S[b + ${SLOT.PC}] = ${FAULTED};\n${this.#return()}\n`;
   }
 
   #header({ op = 0, at = '0', a = '0', b = '0', site = 0, call = 0 }): string {
@@ -162,7 +164,11 @@ class Emitter {
   #stop(block: Block, to: Block): string {
     const cleared = (this.#layout.cleared.get(block) ?? []).map((slot) => `S[b + ${slot}] = 0;\n`);
     if (this.#tellsTurns) cleared.push(`S[b + ${SLOT.CALL}] = turns;\n`);
-    return `${cleared.join('')}S[b + ${SLOT.PC}] = ${this.#labels.get(to)};\nreturn;\n`;
+    return `${cleared.join('')}S[b + ${SLOT.PC}] = ${this.#labels.get(to)};\n${this.#return()}\n`;
+  }
+
+  #return(): string {
+    return this.#tellsTurns ? 'return branches;' : 'return;';
   }
 
   /** An access that is inlined several times through the same functions has one number. */
