@@ -19,6 +19,7 @@ import {
 } from '../results/values/trials-at-distance.ts';
 import { isSameDistance } from '../stats/distances.ts';
 import type { Occurrence } from './cases.ts';
+import { labKeyAmong } from './lab-label.ts';
 import type { Side } from './read-sides.ts';
 import type { ComparedSide } from './schema.ts';
 import { workOf } from './workloads.ts';
@@ -150,8 +151,9 @@ export function labDistanceNotes(runs: Runs, title: string): string[] {
 
 /** Returns each lab's runs on each side. */
 function byLab(sides: readonly Runs[]): Runs[][] {
-  const labs = new Set(sides.flat().map(({ lab }) => lab.name));
-  return [...labs].map((name) => sides.map((runs) => runs.filter(({ lab }) => lab.name === name)));
+  const keyOf = labKeyAmong(sides);
+  const labs = new Set(sides.flat().map(keyOf));
+  return [...labs].map((lab) => sides.map((runs) => runs.filter((run) => keyOf(run) === lab)));
 }
 
 export function recordsOf({ runs }: Pick<Side, 'runs'>): LabResult[] {

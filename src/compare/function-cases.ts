@@ -9,14 +9,26 @@ import {
   groupsIn,
   SCENARIO_LAB,
 } from '../results/values/function-views.ts';
+import { labKeyAmong } from './lab-label.ts';
 import type { Side } from './read-sides.ts';
 
 /** Files before 1.10 do not say which thread ran which function. */
 const UNKNOWN_FUNCTION = [{ name: '', index: 0 }];
 
 export function withFunctionCases(sides: readonly Side[]): Side[] {
-  const split = functionSplitter(sides.flatMap(({ runs }) => runs.map(({ record }) => record)));
-  return sides.map((side) => ({ ...side, runs: side.runs.map((run) => ({ ...run, record: split(run.record) })) }));
+  const records = sides.map(({ runs }) => runs.map(({ record }) => record));
+  const [split, keyOf] = [functionSplitter(records.flat()), labKeyAmong(records)];
+  return sides.map((side) => ({
+    ...side,
+    runs: side.runs.map((run) => ({ ...run, record: asLab(keyOf(run.record), split(run.record)) })),
+  }));
+}
+
+/** The cases of two labs of scenarios may have equal names, and must not match. */
+function asLab(name: string, record: LabResult): LabResult {
+  if (name === record.lab.name) return record;
+  const cells = record.cells.map((cell) => ({ ...cell, scenario: `${name}/${cell.scenario}` }));
+  return { ...record, lab: { ...record.lab, name }, cells };
 }
 
 /** Returns a function that splits each of these runs alike. An older file takes a row's functions from a newer one. */

@@ -39,7 +39,7 @@ function labCase(sweep: ThreadSweep, threads: number, advised: readonly Cell[]):
     ...sampled,
     ...suitabilityOf(runs[0], advised),
     isUncontended: runs.some((run) => suitabilityOf(run, advised).isUncontended),
-    isAdvisedCase: sweptRuns.some((run) => advised.includes(run.cell)),
+    isAdvisedCase: sweptRuns.some((run) => suitabilityOf(run, advised).isAdvisedCase),
     machines: sampled.occurrences.filter(({ length }) => length > 0).length,
     hasOtherCode: differInCode(runs),
     sweep,

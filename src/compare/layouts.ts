@@ -1,6 +1,7 @@
 /** Which answers and tables a comparison opens with. */
 
 import { basicCostsOf } from '../results/values/basic-costs.ts';
+import { MAX_TIE_RATIO } from '../results/values/contest.ts';
 import type { ShownTable } from '../results/values/shown-table.ts';
 import type { Occurrence } from './cases.ts';
 import { type ComparedFinding, findingsTable, findingsVerdict } from './findings.ts';
@@ -8,6 +9,7 @@ import { speedVerdict } from './headline.ts';
 import type { MachineValues } from './lab-tables/joined-table.ts';
 import type { MachineCurves } from './lab-tables/machine-curves.ts';
 import { citedKeyRows, verdictSentences } from './machine-verdict.ts';
+import { differInThreads } from './mean-words.ts';
 import type { Side } from './read-sides.ts';
 import type { KeyRow, LabComparison } from './schema.ts';
 import { speedAnswer } from './speed-answer.ts';
@@ -28,8 +30,6 @@ export interface ComparedLab {
   readonly findings: readonly ComparedFinding[];
   /** A sentence for each machine on which an algorithm failed. */
   readonly failures: readonly string[];
-  /** Its findings then compare the machines at unequal thread counts, or at a small one. */
-  readonly differsInThreads: boolean;
 }
 
 export interface Layout {
@@ -119,10 +119,7 @@ function suiteLayout(comparison: LabComparison, sides: readonly Side[], labs: re
   );
   const changing = workloads.filter(({ verdict }) => verdict === 'differs' || verdict === 'inconclusive');
   const findings = labs.flatMap(firstFinding);
-  const replaced = labs.filter((lab) => lab.findings.some(isShared) && !lab.differsInThreads);
-  const rows = rowsWithout(replaced, comparison);
-  // Without the basic costs, only the labs' rows can say which machine is faster.
-  const shown = { ...comparison, keyRows: rows.some(({ kind }) => kind === 'basic') ? rows : shownRows(comparison) };
+  const shown = { ...comparison, keyRows: suiteRows(comparison) };
   const times = keyTable(shown, sides);
   return {
     speed: speedVerdict(shown),
@@ -134,6 +131,23 @@ function suiteLayout(comparison: LabComparison, sides: readonly Side[], labs: re
     findings,
     keyRows: shown.keyRows,
   };
+}
+
+/** Returns the basic costs, a row for each lab that has none of them, and the work on all CPUs unless it repeats that on one. */
+function suiteRows(comparison: LabComparison): readonly KeyRow[] {
+  const costs = comparison.keyRows.filter(({ kind }) => kind === 'basic');
+  if (costs.length === 0) return shownRows(comparison);
+  const onOneCpu = costs.find(({ cost }) => cost === 'computing');
+  return comparison.keyRows.filter((row) => {
+    if (row.kind === 'all-cpus')
+      return differInThreads(row) || onOneCpu === undefined || !haveEqualSpeedups(row, onOneCpu);
+    return row.kind === 'basic' || costs.every(({ lab }) => lab !== row.lab);
+  });
+}
+
+function haveEqualSpeedups(a: KeyRow, b: KeyRow): boolean {
+  const ratios = a.speed.flatMap((own, side) => (own && b.speed[side] ? own.estimate / b.speed[side].estimate : []));
+  return Math.max(...ratios) / Math.min(...ratios) <= MAX_TIE_RATIO;
 }
 
 function citedIn({ rows }: SpeedTable, comparison: LabComparison): SpeedRow[] {

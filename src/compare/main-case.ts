@@ -33,6 +33,7 @@ export function suitabilityOf({ cell, record }: Occurrence, advised: readonly Ce
   const threads = threadsOf(cell);
   const hasSameAlgorithm = ({ subject }: Cell): boolean => subject === cell.subject;
   const advisedAlike = advised.filter(hasSameAlgorithm);
+  const { choice } = record.overview;
   return {
     threads,
     isControl: isControl(cell, record),
@@ -41,7 +42,8 @@ export function suitabilityOf({ cell, record }: Occurrence, advised: readonly Ce
     isUncontended: threads === 1 && record.cells.some((other) => hasSameAlgorithm(other) && threadsOf(other) > 1),
     adviceRank: advisedAlike.length > 0 ? advised.indexOf(advisedAlike[0]) : Number.POSITIVE_INFINITY,
     hasAdvisedScenario: advisedAlike.some(({ scenario }) => scenario === cell.scenario),
-    isAdvisedCase: advised.includes(cell),
+    // Beside a choice, the headline's case may show an unusual setting, such as a barrier that never spins.
+    isAdvisedCase: advised.includes(cell) && (!choice || [choice.cell, choice.alternative?.cell].includes(cell.id)),
     isScaledDown: advisedAlike.length > 0 && advisedAlike.every((other) => threadsOf(other) > threads),
   };
 }

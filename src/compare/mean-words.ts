@@ -27,11 +27,32 @@ export function meanSentences(means: Means, { sides, isSameMachine }: Context): 
   );
 }
 
-/** `epyc is 1.3x as fast as laptop (95 % CI 0.90–1.9, so either may be faster)`: the fastest side against the slowest. */
-export function speedClause(row: KeyRow, context: Context): string {
+/** The words for a faster and a slower side. The user's own machine is named first. */
+interface PairWords {
+  readonly order: SidePair;
+  /** `as long` */
+  readonly measure: string;
+  /** `laptop takes 1.3x as long as epyc` */
+  clause(factor: string): string;
+}
+
+export function pairWords({ fast, slow }: Pick<Lead, 'fast' | 'slow'>, { sides }: Pick<Context, 'sides'>): PairWords {
+  const [verb, measure, order] = sides[slow].isOwn
+    ? ['takes', 'as long', [slow, fast] as const]
+    : ['is', 'as fast', [fast, slow] as const];
+  const subject = `${sides[order[0]].title} ${verb}`;
+  return { order, measure, clause: (factor) => `${subject} ${factor} ${measure} as ${sides[order[1]].title}` };
+}
+
+/**
+ * `epyc is 1.3x as fast as laptop (95 % CI 0.90–1.9, so either may be faster)`: the fastest side against the slowest.
+ *
+ * @param where - follows the names, such as ` at wake-ups`.
+ */
+export function speedClause(row: KeyRow, context: Context, where: string = ''): string {
   const { fast, slow, ...lead } = leadIn(row, context);
   const factor = lead.estimate <= 1 + context.noiseFloor.ratio ? 'about' : shortTimes(lead.estimate);
-  const clause = `${context.sides[fast].title} is ${factor} as fast as ${context.sides[slow].title}`;
+  const clause = pairWords({ fast, slow }, context).clause(factor) + where;
   const doubt = doubtOf(row, fast, context);
   const notation = { ...IN_PROSE, label: intervalLabel(row, fast) };
   if (doubt === null) return withInterval(clause, lead, notation);

@@ -1,7 +1,8 @@
 /** The one name that a machine or a version has on the screen, on the page and in every file. */
 
+import type { LabResult } from '../results/format/schema.ts';
 import { SUITE_FOLDER } from '../results/format/suite-result.ts';
-import { cpuName, machineName } from './machines.ts';
+import { cpuName, distinctCpuNames, machineName } from './machines.ts';
 import type { Side } from './read-sides.ts';
 
 const EXTENSION = /\.(?:json|json\.gz|zip|tar|tgz|tar\.gz)$/i;
@@ -29,7 +30,24 @@ export function sideTitles(sides: readonly Side[], isOneMachine: boolean): strin
     records: runs.map(({ record }) => record),
   }));
   const isLabelled = new Set(machines.flatMap(({ label }) => label ?? [])).size === sides.length;
+  if (sides.some(({ isAdded }) => isAdded)) return namesBesideReferences(sides, machines, origins);
   return distinctNames(isOneMachine && !isLabelled ? sides.map(() => VERSION) : machines.map(machineName), origins);
+}
+
+/** A machine from `--with` has the name that was typed. Another one is told from it by its CPU's family, if necessary. */
+function namesBesideReferences(
+  sides: readonly Side[],
+  machines: readonly LabResult['machine'][],
+  origins: readonly Origin[],
+): string[] {
+  const typed = sides.flatMap(({ isAdded, from }) => (isAdded ? from : []));
+  const cpus = distinctCpuNames(machines);
+  const names = sides.map(({ isAdded, from }, at) => {
+    const name = machines[at].label ?? cpus[at];
+    if (isAdded) return from;
+    return typed.includes(name) ? `${name} (own run)` : name;
+  });
+  return distinctNames(names, origins);
 }
 
 /** Returns whether a side's name does not tell it from another side, which has the same CPU or is of the same machine. */

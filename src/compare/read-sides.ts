@@ -27,6 +27,8 @@ export interface Side {
   readonly from: string;
   /** From `--names`. */
   readonly givenName?: string;
+  /** `from` is the name of a reference machine that `--with` has added. */
+  readonly isAdded?: boolean;
   /** Oldest first. */
   readonly runs: readonly LoadedRun[];
   /** A comparison leaves these out, because the distance between their CPUs is further from the other machines'. */

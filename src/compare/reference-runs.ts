@@ -15,6 +15,13 @@ export function isReference({ runs }: Side): boolean {
   return runs.every(({ path }) => path.startsWith(GALLERY + sep));
 }
 
+/** Returns the first side with the user's own runs, if another side is a reference machine. */
+export function ownSide(sides: readonly Side[]): Side | undefined {
+  // A user may also name a file of the gallery as the own run, and add other machines to it.
+  const isOther = sides.every(isReference) ? ({ isAdded = false }: Side) => isAdded : isReference;
+  return sides.some(isOther) ? sides.find((side) => !isOther(side)) : undefined;
+}
+
 export function referenceNames(): string[] {
   if (!existsSync(GALLERY)) return [];
   const folders = readdirSync(GALLERY, { withFileTypes: true }).filter((entry) => entry.isDirectory());
@@ -43,5 +50,5 @@ export function referenceSide(
     return isWhole ? own : (suite.get(lab) ?? own);
   });
   runs.sort((a, b) => byStart(a.record, b.record));
-  return runs.length === 0 ? null : { from: name, runs };
+  return runs.length === 0 ? null : { from: name, isAdded: true, runs };
 }

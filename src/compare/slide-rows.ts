@@ -21,7 +21,11 @@ export function slideRows<Row extends SpeedRow>(rows: readonly Row[], opening: O
   // The headline stands on the slide, so its rows choose the panels before the other winners do.
   const forPanels = [...rowsOfExample(rows, workloads), ...opening.cited, ...others];
   const groups = firstDistinct(forPanels, ({ group }) => group, MAX_PANELS);
-  const inPanels = [...winners, ...opening.cited, ...others].filter(({ group }) => groups.has(group));
+  // A suite's slide has a row for each lab, also beside many machines.
+  const ofLabs = opening.table ? [] : rows.filter(({ lead }) => lead?.kind === 'lab' && lead.subject !== undefined);
+  const inPanels = [...winners, ...opening.cited.slice(0, 1), ...ofLabs, ...opening.cited, ...others].filter(
+    ({ group }) => groups.has(group),
+  );
   const lines = firstDistinct(inPanels, lineOf, Math.max(1, Math.floor(MAX_BARS_PER_PANEL / sides)));
   return rows.filter((row) => groups.has(row.group) && lines.has(lineOf(row)));
 }

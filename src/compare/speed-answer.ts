@@ -3,7 +3,7 @@
 import { listed, listedUpTo } from '../io/counted.ts';
 import { shortTimes } from '../io/quantity.ts';
 import { speedOfFigure } from '../results/values/table-values.ts';
-import { type Context, type Lead, leadIn } from './mean-words.ts';
+import { type Context, type Lead, leadIn, pairWords } from './mean-words.ts';
 import { betweenSides } from './run-variation.ts';
 import type { SpeedRow, SpeedTable } from './speed-table.ts';
 
@@ -67,6 +67,8 @@ export function speedAnswer({ rows, reference }: SpeedTable, nouns: string, cont
 }
 
 function openSentence(machines: readonly string[], reference: string, { sides }: Context): string {
+  if (sides.some(({ isOwn, title }) => isOwn && title === reference))
+    return `${reference} is not clearly faster or slower than ${listedUpTo(machines, MAX_SENTENCE_PAIRS)}.`;
   if (sides.length === 2) return 'These runs do not show which machine is faster.';
   const verb = machines.length > 1 ? 'are' : 'is';
   return `${listedUpTo(machines, MAX_SENTENCE_PAIRS)} ${verb} not clearly faster or slower than ${reference}.`;
@@ -76,12 +78,13 @@ function pairAnswer(pair: readonly number[], counted: Counted, nouns: string, co
   const { leads } = counted;
   const [winner, loser] = pair
     .map((side) => ({
+      side,
       title: context.sides[side].title,
       wins: leads.filter(({ isClear, fast }) => isClear && fast === side),
     }))
     .sort((a, b) => b.wins.length - a.wins.length);
   const { wins, scope } = scopeOf(winner.wins, counted, pair, nouns);
-  const claim = `${winner.title} is ${rangeText(wins)} as fast as ${loser.title} ${scope}.`;
+  const claim = `${pairWords({ fast: winner.side, slow: loser.side }, context).clause(rangeText(wins))} ${scope}.`;
   const ranked = largestFirst(wins);
   const ends = [ranked[0], ranked[ranked.length - 1]].map(({ tableRow }) => tableRow);
   if (loser.wins.length === 0) return { sentences: [claim], cited: ends };
@@ -106,6 +109,8 @@ function scopeOf(
   nouns: string,
 ): { wins: readonly RowLead[]; scope: string } {
   if (wins.length <= MAX_NAMED_ROWS) return { wins, scope: `with ${rowsText(wins, all)}` };
+  if (wins.every(({ name }) => name === wins[0].name))
+    return { wins, scope: `with ${quoted(wins[0].name)} ${groupsText(wins.map(({ tableRow }) => tableRow))}` };
   const share = wins.length === all.length ? `all ${all.length}` : `${wins.length} of the ${all.length}`;
   const which = countedText(leftOut, pair);
   const groups = [...Map.groupBy(all, ({ group }) => group)];
@@ -120,15 +125,16 @@ function scopeOf(
     return { wins, scope: `${nouns === 'cases' ? 'in' : 'with'} ${share} ${nouns}${inGroup}${where}` };
   }
   const isCurve = all.every(({ tableRow }) => tableRow.threads !== undefined);
-  const won = groups.filter(([, own]) => 2 * own.filter((lead) => wins.includes(lead)).length > own.length);
+  const isMost = (own: readonly RowLead[], total: number): boolean =>
+    own.filter((lead) => wins.includes(lead)).length > Math.max(1, total / 2);
+  const won = groups.filter(([, own]) => isMost(own, own.length));
   // A curve's sentence always gives its thread counts, since the machines share only some.
   if (won.length === 0 || (!isCurve && (won.length === groups.length || won.length > MAX_NAMED_GROUPS)))
     return { wins, scope: `in ${share} cases${which}` };
   const names = won.map(([name]) => name);
-  const isMostOfAll = won.every(([name, own]) => {
-    const rows = own.length + leftOut.filter(({ group }) => group === name).length;
-    return 2 * own.filter((lead) => wins.includes(lead)).length > rows;
-  });
+  const isMostOfAll = won.every(([name, own]) =>
+    isMost(own, own.length + leftOut.filter(({ group }) => group === name).length),
+  );
   const inWorkloads = isMostOfAll
     ? ''
     : countedText(
@@ -170,12 +176,16 @@ function unmetCondition({ differs, runs }: SpeedRow, pair: readonly number[]): s
 
 function rowsText(rows: readonly RowLead[], all: readonly RowLead[]): string {
   const texts = [...Map.groupBy(rows, ({ group }) => group)].map(([group, own]) => {
-    const names = listed(own.map(({ name }) => (name.includes(' ') ? `“${name}”` : name)));
+    const names = listed(own.map(({ name }) => quoted(name)));
     if (own[0].tableRow.threads !== undefined && group !== undefined)
       return `${names} ${groupsText([own[0].tableRow])}`;
     return all.some((other) => other.group !== group) ? `${names} in “${group}”` : names;
   });
   return listed(texts);
+}
+
+function quoted(name: string): string {
+  return name.includes(' ') ? `“${name}”` : name;
 }
 
 /** `3.3x to 7.1x` */

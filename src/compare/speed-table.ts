@@ -100,9 +100,11 @@ export function speedTable(
   return { ...table, reference };
 }
 
-/** Returns the slowest of the sides that have the most times. */
-export function slowestSide(leads: readonly KeyRow[], count: number): number {
-  const candidates = Array.from({ length: count }, (_, side) => {
+/** Returns the side to which speedups refer: the user's own, or else the slowest of those that have the most times. */
+export function referenceSideOf(leads: readonly KeyRow[], sides: Context['sides']): number {
+  const own = sides.findIndex(({ isOwn }, side) => isOwn && leads.some(({ speed }) => speed[side]));
+  if (own >= 0) return own;
+  const candidates = sides.map((_, side) => {
     const logSpeeds = leads.flatMap(({ speed }) => (speed[side] ? Math.log(speed[side].estimate) : []));
     return { side, times: logSpeeds.length, logSpeed: sum(logSpeeds) };
   });

@@ -1,4 +1,5 @@
 /** Cases that differ only in their thread count, across the sections of a lab and across machines. */
+import { listed } from '../io/counted.ts';
 import { sweepValue } from '../results/text/row-label.ts';
 import { fixedParams, threadsOf } from '../results/values/case-roles.ts';
 import { siteOf } from '../results/values/case-site.ts';
@@ -27,6 +28,18 @@ export function sharedSweeps(matches: readonly Match[]): ThreadSweep[] {
     .filter(({ points }) => points.filter(({ size }) => size > 0).length > 1);
   const byLab = Map.groupBy(sweeps, ({ lab }) => lab);
   return [...byLab.values()].flatMap((own) => withoutCalibrated(own, ({ works }) => works));
+}
+
+/** Returns a sentence if machines ran a lab's work in parallel, but never with the same number of threads. */
+export function unsharedThreadsWarning(matches: readonly Match[]): string[] {
+  const countsOf = ({ points }: ThreadSweep): number[] =>
+    points.flatMap((own) => [...own.keys()].filter((threads) => threads > 1));
+  const labs = [...Map.groupBy(sharedSweeps(matches), ({ lab }) => lab)].flatMap(([lab, sweeps]) => {
+    const counts = sweeps.map(countsOf).filter(({ length }) => length > 1);
+    return counts.length > 0 && counts.every((own) => new Set(own).size === own.length) ? lab : [];
+  });
+  if (labs.length === 0) return [];
+  return [`The runs of ${listed(labs)} share no count of two or more threads. Record them with the same --threads.`];
 }
 
 function timedGroups(matches: readonly Match[]): Match[][] {

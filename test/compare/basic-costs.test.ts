@@ -72,9 +72,9 @@ test('the load from memory is a local one, in any order of the cases', () => {
 });
 
 describe('the verdict', () => {
-  test('names the cost that differs most, and does not take an unclear one for equal', async () => {
+  test('names the cost that differs most', async () => {
     expect((await compare(usual, slowAtomics)).headline).toMatch(
-      /^a is 4\.0x as fast as b at atomic operations \(assumed 95 % CI [^)]+\)\. Neither machine is clearly faster at computing on all CPUs\. The other basic costs differ less\.$/,
+      /^a is 4\.0x as fast as b at atomic operations \(assumed 95 % CI [^)]+\)\. The other basic costs differ less\.$/,
     );
   });
 

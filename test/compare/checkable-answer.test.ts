@@ -56,7 +56,7 @@ describe('the slide of five machines, one of which is larger and has only a quic
   const { sides } = await readSides(paths.map((path) => [path, path] as const));
   const ofLocks = sides.map((side) => ({
     ...side,
-    runs: side.runs.filter(({ record }) => record.lab.name === 'locks'),
+    runs: side.runs.flatMap((run) => (run.record.lab.name === 'locks' ? { ...run, path: run.record.runId } : [])),
   }));
   const { answer, cited } = await shownComparison(await Promise.all(ofLocks.map(reconcludedSide)));
   const { table, notes } = slideOf(answer);

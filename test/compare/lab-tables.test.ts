@@ -157,7 +157,7 @@ test('suites open with the basic costs, and give each lab one finding and an ope
     ...['epyc', 'laptop'].map((name) => labs.map((lab) => recordedRun(`${name}.suite`, lab))),
   );
   expect(shown.keyRows[0].kind).toBe('basic');
-  expect(shown.keyRows.map(({ lab }) => lab)).not.toContain('ringbuf');
+  expect(shown.keyRows.map(({ lab }) => lab)).toContain('ringbuf');
   expect(shown.conclusions.rows.map(({ name }) => name.split(':')[0])).toEqual(labs);
   const page = shown.page();
   expect(page).toMatch(/Ring buffers<\/h2>(?:(?!<details).)*spsc-lamport/s);

@@ -30,7 +30,9 @@ describe.each([
   ['locks', 'adaptive', 'ticket'],
 ])('the screen of %s', async (lab, first, second) => {
   const planned = await plannedFor([lab]);
-  const runs = [first, second].map((winner) => concludedFrom(planned, (name) => (name === winner ? 10 : 100)));
+  const runs = [first, second].map((winner) =>
+    concludedFrom(planned, (name, { backend }) => (name === winner && backend === 'wasm' ? 10 : 100)),
+  );
 
   test('is short, and has at most two lines below each table', async () => {
     const lines = (await onMachines(...runs)).screen();

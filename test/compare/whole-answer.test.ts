@@ -89,7 +89,8 @@ describe('the best strategy', () => {
 
   test('a clear loss is named even if the other machine lacks the winner', async () => {
     const other = ringRun({ 'spsc-cached': 20, 'spsc-padded': 5, 'ring()': 5 });
-    expect((await onMachines(without(cached, 'spsc-padded'), other)).paragraphs[1]).toMatch(
+    const own = ringRun({ 'spsc-cached': 20, 'ring()': 5 });
+    expect((await onMachines(without(own, 'spsc-padded'), other)).paragraphs[1]).toMatch(
       /m1, spsc-cached .*4\.0x.* spsc-padded.* not measured on m0/,
     );
   });

@@ -2,8 +2,10 @@
 
 import { caseTimes } from '../../compare/ci/case-times.ts';
 import { EXPORT_FORMATS, exportTimes } from '../../compare/ci/export-formats.ts';
-import { sideAtOneDistance } from '../../compare/common-distance.ts';
+import { recordsOf, sideAtOneDistance } from '../../compare/common-distance.ts';
 import { Incomparable } from '../../compare/compare.ts';
+import { scenarioLabsIn } from '../../compare/lab-label.ts';
+import { listed } from '../../io/counted.ts';
 import { printable } from '../../io/text-width.ts';
 import { isControl } from '../../results/caveats/ranking-rule.ts';
 import { SCENARIO_LAB } from '../../results/values/function-views.ts';
@@ -32,6 +34,11 @@ async function run(args: Arguments): Promise<number> {
   if (sides.length > 1)
     throw new Incomparable(
       `Expected runs of one machine, found ${sides.length}: export each separately, or merge them with --same-machine.`,
+    );
+  const labs = scenarioLabsIn(recordsOf(sides[0]));
+  if (labs.length > 1)
+    throw new Incomparable(
+      `The cases of ${listed(labs)} may have equal names: export each lab of scenarios separately.`,
     );
   const times = caseTimes(sideAtOneDistance(sides[0])).filter(
     ({ cell, record }) => !(record.lab.name === SCENARIO_LAB && isControl(cell, record)),

@@ -7,6 +7,7 @@ import { byStart } from '../by-start.ts';
 import { rankedFigure } from '../case-text.ts';
 import { keyOf } from '../cases.ts';
 import { sidesAtCommonDistance } from '../common-distance.ts';
+import { labLabel } from '../lab-label.ts';
 import { changedConditions } from '../machine-facts.ts';
 import { sideTitles } from '../names.ts';
 import { differInScenario } from '../other-code.ts';
@@ -49,7 +50,7 @@ export function trendOf(machines: readonly Side[]): Trend {
     )
     .sort((a, b) => byStart(a.runs[0].record, b.runs[0].record));
   const points = steps.flatMap(({ machine, runs }, step) =>
-    [...Map.groupBy(runs, ({ record }) => record.lab.name)].map(([lab, own]) => ({
+    [...Map.groupBy(runs, ({ record }) => labLabel(record))].map(([lab, own]) => ({
       name: machines.length > 1 ? `${lab} on ${names[machine]}` : lab,
       step,
       records: own.map(({ record }) => record),
