@@ -146,9 +146,52 @@ test.for(KINDS)('an unreferenced timer may use a %s while its threads finish', a
   expect({ ...outcome, file: String(outcome.file) }).toMatchObject({ ...CLEAN, file: 'xx' });
 });
 
-test('the threads finish although a package has replaced process.emit', async () => {
+test("a beforeExit listener that exits waits for the threads, also after signal-exit's wrapper has come and gone", async () => {
+  const main = `const { onExit } = await import('${import.meta.resolve('signal-exit')}');
+    process.once('beforeExit', () => process.exit());
+    ${STARTS.pool}
+    onExit(() => {})();`;
+  const outcome = await run("export default () => void setTimeout(() => fs.appendFileSync('out', 'x'), 500);", main);
+  expect([outcome.code, String(outcome.file)]).toEqual([0, 'xx']);
+});
+
+test('the threads finish although the program has replaced process.emit', async () => {
   const outcome = await run(WRITING, `const { emit } = process; ${STARTS.pool} process.emit = emit;`);
   expect([outcome.code, outcome.file.length]).toEqual([0, 600]);
+});
+
+test('the work of a call in a beforeExit listener finishes, although its reply needs no turn of the event loop', async () => {
+  const tasks = `export default function (isLast) {
+    if (isLast) setTimeout(() => fs.writeFileSync('out', 'x'), 300);
+  }`;
+  // Blocking lets the reply arrive before the pool first looks for it.
+  const main = `const threads = pool({ threads: 1 });
+    await threads.run(0, url);
+    process.once('beforeExit', () => {
+      threads.run(1, url);
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 0.3); // has no partner: it times out
+    });`;
+  for (const outcome of await Promise.all([1, 2, 3, 4].map(() => run(tasks, main))))
+    expect({ ...outcome, file: String(outcome.file) }).toMatchObject({ ...CLEAN, file: 'x' });
+});
+
+test("a thread may wait for another one's end", async () => {
+  const tasks = `export const hold = (port) => void (globalThis.port = port);
+    export const watch = (port) => void port.on('message', () => {}).on('close', () => fs.writeFileSync('out', 'x'));`;
+  const main = `const { port1, port2 } = new MessageChannel();
+    globalThis.pools = [pool(), pool()];
+    await pools[0].module(url).run('hold', transfer(port1, [port1]));
+    await pools[1].module(url).run('watch', transfer(port2, [port2]));`;
+  const outcome = await run(tasks, main);
+  expect({ ...outcome, file: String(outcome.file) }).toMatchObject({ ...CLEAN, file: 'x' });
+});
+
+test.for(PROGRAMS)("%# an error in a thread's exit listener fails the program", async (main) => {
+  const outcome = await run(
+    "export default () => void process.on('exit', () => fs.writeFileSync('no/folder', ''));",
+    main,
+  );
+  expect(outcome).toMatchObject({ code: 1, stderr: expect.stringContaining('ENOENT') });
 });
 
 test('a program ends although a thread prints before its reply to a chunk that was taken from it', async () => {

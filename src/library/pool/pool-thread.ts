@@ -10,6 +10,7 @@ import { nowMs } from '../threads/host.ts';
 import { atProgramEnd, warnAtOnce } from '../threads/program-end.ts';
 import { crashedAfterWork, ThreadEnd } from '../threads/thread-end.ts';
 import { entryPoint, startWorker } from '../threads/worker-entry.ts';
+import { takeTurn } from '../waiting/turns.ts';
 import { type PinnedCall, Replay } from './pool-broadcast.ts';
 import { describe } from './pool-errors.ts';
 import { createLink, Link, MAX_UNANSWERED, MAX_UNANSWERED_BYTES, VOID } from './pool-link.ts';
@@ -135,6 +136,7 @@ export class PoolThread {
     });
     const forget = atProgramEnd({
       settle: () => (this.#runsAbandonedTask || this.#servesStream ? undefined : this.#end.settle()),
+      mayEndEarly: () => this.#end.isParked,
       needsLoop: () => this.#end.needsLoop || (this.#servesStream && !this.#runsAbandonedTask),
       end: () => {
         listener.onEnding(this);
@@ -228,7 +230,8 @@ export class PoolThread {
   send(task: Task): void {
     const { kind, target } = task;
     this.#sending = task;
-    this.#end.resume();
+    // The reply may come without a turn of the event loop, but only a turn brings another `beforeExit`.
+    if (this.#end.resume()) void takeTurn();
     if (!this.#isDefined[target.id]) {
       this.#isDefined[target.id] = true;
       this.#post(DEFINE, new Posted(target), undefined);

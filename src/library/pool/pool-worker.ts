@@ -5,7 +5,7 @@ import workerThreads from 'node:worker_threads';
 import type { i32 } from '../../contract.ts';
 import { typeError } from '../memory/errors.ts';
 import { isThenable } from '../thenable.ts';
-import { CRASHED, changeState, ENDED, followOwner, LAST_TURN, recordFault } from '../threads/end-link.ts';
+import { changeState, ENDED, followOwner, LAST_TURN } from '../threads/end-link.ts';
 import { afterExitListeners } from '../threads/exit.ts';
 import { pinAs } from '../threads/pinning.ts';
 import { markCommunicating } from '../threads/threads.ts';
@@ -46,13 +46,8 @@ markCommunicating(); // through its results
 
 const waiter = new Waiter(seat.link.event, 'always', () => link.hasMessage);
 const link: Link = new Link(seat.link, seat.port, waiter.wake);
-let hasUncaughtError = false;
-process.on('uncaughtExceptionMonitor', () => {
-  hasUncaughtError = true;
-});
-afterExitListeners((code) => {
+afterExitListeners(() => {
   link.port.handBack();
-  if (hasUncaughtError && code !== 0) recordFault(seat.end.words, CRASHED);
   changeState(seat.end.words, LAST_TURN, ENDED); // A blocked pool gets no `exit` event.
 });
 

@@ -122,6 +122,7 @@ export class TeamLoops {
     this.#useTeamData(data);
     this.#forgetProgramEnd = atProgramEnd({
       settle: () => threads.settle(),
+      mayEndEarly: () => threads.needsLoop, // A team cannot start its threads again, so it otherwise stays usable.
       needsLoop: () => threads.needsLoop,
       end: () => this.close(false).catch(failAtProgramEnd),
       finish: () => {

@@ -57,9 +57,9 @@ export class TeamThreads {
     announce(this.#memory.control);
   }
 
-  /** Whether a member must end while this thread's event loop runs. */
+  /** Whether all members have finished their work, and one must end while this thread's event loop runs. */
   get needsLoop(): boolean {
-    return this.#ends.some((end) => end.needsLoop);
+    return this.#ends.some((end) => end.needsLoop) && this.#ends.every((end) => end.isSettled);
   }
 
   /** Call it before each loop. */

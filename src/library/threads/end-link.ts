@@ -74,11 +74,23 @@ export function followOwner({ words, port }: EndLink, onResume?: () => void): vo
       return;
     }
     port.unref();
-    if (state === LAST_TURN) printDirectly();
+    if (state === LAST_TURN) reportDirectly();
     if (state !== SETTLING || canPark) return;
     canPark = true;
     // If another package removes this wrapper, the thread ends instead of parking.
     intercept(process, 'emit', (emit, [event]) => (event === 'beforeExit' && park() ? false : emit()));
+  }
+
+  /** A blocked owner forwards no output, and gets no `error` event. */
+  function reportDirectly(): void {
+    writeOutputDirectly(STDOUT);
+    process.off('uncaughtExceptionMonitor', reportCrash).on('uncaughtExceptionMonitor', reportCrash);
+  }
+
+  function reportCrash(error: Error): void {
+    if (process.listenerCount('uncaughtException') > 0 || process.hasUncaughtExceptionCaptureCallback()) return;
+    console.error(error);
+    recordFault(words, CRASHED);
   }
 
   /** Returns whether the thread goes on. The module's `beforeExit` listeners must then not learn of this event. */
@@ -112,14 +124,4 @@ export function followOwner({ words, port }: EndLink, onResume?: () => void): vo
 function openResources(): string[] {
   const resources = process.getActiveResourcesInfo();
   return resources.length === 0 && hasWorkers() ? ['Worker'] : resources; // Node.js lists only a Worker's ports.
-}
-
-/** A blocked owner forwards no output, and gets no `error` event. */
-function printDirectly(): void {
-  writeOutputDirectly(STDOUT);
-  process.off('uncaughtExceptionMonitor', printError).on('uncaughtExceptionMonitor', printError);
-}
-
-function printError(error: Error): void {
-  console.error(error);
 }

@@ -37,7 +37,7 @@ export class EndWarnings {
             'Node.js cannot interrupt a synchronous native call, such as execSync(), so the wait goes on until that returns.',
           ]
         : [
-            `A thread of the ${this.owner} is still running ${seconds} s after its last task, and the ${this.owner} goes on waiting for it.`,
+            `A thread of the ${this.owner} is still running ${seconds} s after it was asked to end, and the ${this.owner} goes on waiting for it.`,
             describeAnswers(answers),
             'Close or unref() what its module no longer needs. To terminate it, call close({ force: true }) or pass closeTimeoutMs.',
           ];

@@ -71,6 +71,10 @@ export class ThreadEnd {
     return stateIn(this.#words) === PARKED;
   }
 
+  get isSettled(): boolean {
+    return isSettled(stateIn(this.#words));
+  }
+
   /** Whether it is parked, and must end while this thread's event loop runs. */
   get needsLoop(): boolean {
     return this.isParked && Atomics.load(this.#words, NEEDS_LOOP) !== 0; // [relaxed] pairs with the store in `park`
@@ -88,16 +92,18 @@ export class ThreadEnd {
     );
   }
 
-  /** Call it before the thread gets work. */
-  resume(): void {
-    if (this.#asked === SETTLING) this.#ask(WORKING);
+  /** Call it before the thread gets work. Returns whether the program had run out of work. */
+  resume(): boolean {
+    const wasSettling = this.#asked === SETTLING;
+    if (wasSettling) this.#ask(WORKING);
+    return wasSettling;
   }
 
   /** For the program's end. Returns a promise of the thread's next state, unless it has parked or ended. */
   settle(): Promise<unknown> | undefined {
     if (this.#asked === WORKING) this.#ask(SETTLING);
     const state = stateIn(this.#words);
-    if (state === PARKED || state === ENDED) return undefined;
+    if (isSettled(state)) return undefined;
     this.#startWatch('close');
     // pairs with the notify in changeState
     return Promise.resolve(Atomics.waitAsync(this.#words, STATE, state).value);
@@ -174,7 +180,7 @@ export class ThreadEnd {
   *#waits(watch: Watch): Generator<readonly [state: i32, timeoutMs: number]> {
     for (let next = 0; next < watch.steps.length && this.#watch === watch; ) {
       const state = stateIn(this.#words);
-      if (state === PARKED || state === ENDED) return;
+      if (isSettled(state)) return;
       const [afterMs, act] = watch.steps[next];
       const leftMs = watch.startMs + afterMs - nowMs();
       if (leftMs > 0) {
@@ -195,6 +201,10 @@ export class ThreadEnd {
     recordFault(this.#words, CUT_OFF);
     this.#terminate();
   }
+}
+
+function isSettled(state: i32): boolean {
+  return state === PARKED || state === ENDED;
 }
 
 export function crashedAfterWork(owner: EndWarnings['owner'], options?: ErrorOptions): Error {

@@ -6,6 +6,7 @@
 import { isMainThread, MessageChannel, type MessagePort } from 'node:worker_threads';
 import type { Words } from '../../contract.ts';
 import { codedError } from '../memory/errors.ts';
+import { libraryListeners } from '../threads/program-end.ts';
 import { hasWorkers, onWorkersChange } from '../threads/threads.ts';
 import { CHECKS_ALL, DEFAULT_TIMEOUT_MS } from './limits.ts';
 import { type Entry, Queue } from './queue.ts';
@@ -83,6 +84,7 @@ function setUp(): void {
   // By the next tick, the last wake-up of a worker that has ended has arrived.
   onWorkersChange(() => hasSleepers() && port!.ref());
   if (!isMainThread) return;
+  libraryListeners.add(onIdle);
   process.on('beforeExit', onIdle);
 }
 
