@@ -4,9 +4,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { PROJECT } from '../../src/kernel/registry.ts';
-import { readResult } from '../../src/results/format/read-result.ts';
 import { callAll } from '../cli/calls.ts';
 import { runLab } from '../cli/lab-process.ts';
+import { storedRun } from '../results/stored.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { tinyRing } from '../tiny-ring.ts';
 
@@ -50,7 +50,7 @@ test('a run of the lab measures it: the result, the table and the report name it
   const files = readdirSync(join(out, 'ringbuf')).sort();
   expect(files.map((name) => name.replace(/^\w{26}/, 'ID'))).toEqual(['ID.html', 'ID.json', 'ID.png']);
   const [html, json] = files.map((name) => readFileSync(join(out, 'ringbuf', name), 'utf8'));
-  const record = readResult(json);
+  const record = storedRun(json);
   expect(record.complete).toBe(true);
   expect(record.subjects.find(({ name }) => name === 'my-ring')).toMatchObject({
     title: 'A ring of my own',

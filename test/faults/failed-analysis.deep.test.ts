@@ -4,8 +4,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { PROJECT } from '../../src/kernel/registry.ts';
-import { readResult } from '../../src/results/format/read-result.ts';
 import { commandOf } from '../cli/lab-process.ts';
+import { storedRun } from '../results/stored.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 
 const THROW = 'throw new Error("planted");';
@@ -37,7 +37,7 @@ test.for([
   const files = readdirSync(join(out, 'counters')).filter((file) => file.endsWith('.json'));
   expect(files).toHaveLength(flags.length > 0 ? 2 : 1);
   for (const file of files) {
-    const { complete, cells } = readResult(readFileSync(join(out, 'counters', file)));
+    const { complete, cells } = storedRun(readFileSync(join(out, 'counters', file)));
     // A simulated case stops after three trials that agree.
     expect({ complete, trials: cells[0].trials.length }).toEqual({ complete: true, trials: 3 });
     if (code === THROW) expect(stdout).toContain(file.replace('.json', ''));

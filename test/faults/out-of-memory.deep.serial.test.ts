@@ -7,11 +7,11 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { Arena, createRing, createShared } from '../../src/arena.ts';
 import central from '../../src/atomics/barriers/central.ts';
 import futex from '../../src/locks/futex.ts';
-import { readResult } from '../../src/results/format/read-result.ts';
 import broadcast from '../../src/ringbuf/broadcast.ts';
 import vyukov from '../../src/ringbuf/mpmc-vyukov.ts';
 import bytes from '../../src/ringbuf/spsc-bytes.ts';
 import { runLab } from '../cli/lab-process.ts';
+import { storedRun } from '../results/stored.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 import { tinyRing } from '../tiny-ring.ts';
@@ -95,7 +95,7 @@ describe('a thread that fills its heap', () => {
     expect(stdout + stderr).toMatch(/out of memory/);
     const files = readdirSync(join(out, 'ringbuf')).filter((name) => !/\.(html|png)$/.test(name));
     // V8 may also end the whole process: then there is no result at all.
-    const records = files.map((name) => readResult(readFileSync(join(out, 'ringbuf', name), 'utf8')));
+    const records = files.map((name) => storedRun(readFileSync(join(out, 'ringbuf', name), 'utf8')));
     expect(records.length).toBeLessThan(2);
     for (const { cells, config } of records) {
       const [hoarder] = cells.filter(({ subject }) => subject === 'ring-hoards');

@@ -10,11 +10,11 @@ import { updateFile } from '../../src/io/write.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { renderPage } from '../../src/report/page/page.ts';
 import { writeReport } from '../../src/report/page/write-report.ts';
-import { readResult } from '../../src/results/format/read-result.ts';
 import { InvalidResult } from '../../src/results/format/result-file.ts';
 import type { AnyRun } from '../../src/results/format/schema.ts';
 import { atOneDistance } from '../../src/results/values/trials-at-distance.ts';
 import { callAll } from '../cli/calls.ts';
+import { storedRun } from '../results/stored.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 import { smallRecord } from './fixtures/small-record.ts';
@@ -40,7 +40,7 @@ const SENTENCE = /^Expected [^\n]*[.;:!?][^\n]*\.$/;
 /** `null`: the text is accepted. */
 function refusal(content: string): string | null {
   try {
-    readResult(content);
+    storedRun(content);
     return null;
   } catch (error) {
     expect(error).toBeInstanceOf(InvalidResult);
@@ -77,14 +77,14 @@ describe('a text', () => {
 
   test('that names a key twice has the last of the two, as all JSON in JavaScript', () => {
     const twice = text.replace('"complete":true', '"complete":false,"complete":true');
-    expect(readResult(twice)).toEqual(upgraded);
+    expect(storedRun(twice)).toEqual(upgraded);
   });
 
   test('with __proto__ among its keys changes no object but its own, and that one loses the key', () => {
     const forged = text
       .replace('"complete":true', '"complete":true,"__proto__":{"headline":"forged","forged":true}')
       .replace('"hypervisor":"kvm"', '"hypervisor":"kvm","__proto__":{"forged":true}');
-    const read = readResult(forged) as AnyRun & { forged?: unknown };
+    const read = storedRun(forged) as AnyRun & { forged?: unknown };
     expect(read).toEqual(upgraded);
     expect([read.forged, read.warnings[0].evidence.forged, ({} as { forged?: unknown }).forged]).toEqual(
       Array(3).fill(undefined),
@@ -94,7 +94,7 @@ describe('a text', () => {
 
 test('a result is read as editors and shells save it', () => {
   for (const content of [Buffer.from(`\ufeff${text}`), Buffer.from(`\ufeff${text}`, 'utf16le'), gzipSync(text)])
-    expect(readResult(content)).toEqual(upgraded);
+    expect(storedRun(content)).toEqual(upgraded);
 });
 
 test('only a text that ends early is called cut off', () => {
@@ -148,7 +148,7 @@ describe('a record', () => {
         if (message === null) {
           counts.shown++;
           await expect(
-            renderPage(atOneDistance(readResult(JSON.stringify(value))), { fileName: 'x', sha256: 'y' }),
+            renderPage(atOneDistance(storedRun(JSON.stringify(value))), { fileName: 'x', sha256: 'y' }),
             where,
           ).resolves.toContain('</html>');
         } else {
@@ -198,7 +198,7 @@ describe('a record', () => {
       })),
       sections: record.sections.map((section) => ({ ...section, x: 'constructor' })),
     };
-    const page = await renderPage(atOneDistance(readResult(JSON.stringify(forged))), { fileName: 'x', sha256: 'y' });
+    const page = await renderPage(atOneDistance(storedRun(JSON.stringify(forged))), { fileName: 'x', sha256: 'y' });
     expect(page).toContain('constructor');
     expect(page).not.toContain('native code');
   });

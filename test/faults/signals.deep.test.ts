@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { findDoubts } from '../../src/results/caveats/doubts.ts';
-import { readResult } from '../../src/results/format/read-result.ts';
 import type { RunFields } from '../../src/results/format/schema.ts';
 import { commandOf, ended, startLab } from '../cli/lab-process.ts';
+import { storedRun } from '../results/stored.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 
 /** One ring, whose throughput and round trip are visited six times. */
@@ -26,7 +26,7 @@ function recordsIn(out: string): RunFields[] {
     files.filter((name) => !records.includes(name) && !pages.includes(name)),
     'files that belong to no record',
   ).toEqual([]);
-  return records.map((name) => readResult(readFileSync(join(folder, name), 'utf8')));
+  return records.map((name) => storedRun(readFileSync(join(folder, name), 'utf8')));
 }
 
 /** Resolves when a visit is under way that is not the first. */

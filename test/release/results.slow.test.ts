@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readNativeResult } from '../../src/results/format/native-result.ts';
-import { readResult, readResults } from '../../src/results/format/read-result.ts';
 import type { TrafficDiagram } from '../../src/results/format/schema.ts';
+import { storedRun, storedRuns } from '../results/stored.ts';
 import { lostConclusions, withoutOldConclusions } from './old-conclusions.ts';
 import { pathOf, readRecorded, releasesWith } from './releases.ts';
 import { RESULTS, testReports } from './results.ts';
@@ -17,7 +17,7 @@ function storedIn(text: string): object {
 }
 
 test.each(RESULTS)('$name is read with every key and value', ({ text }) => {
-  const run = readResult(text);
+  const run = storedRun(text);
   expect(run).toMatchObject(storedIn(text));
   expect(lostConclusions(JSON.parse(text), run)).toEqual([]);
 });
@@ -29,7 +29,7 @@ test.each(releasesWith('native.json.gz'))('the native-result of %s is read with 
 
 test.each(releasesWith('suite.json.gz'))('the suite-result of %s is read with every key and value', (release) => {
   const text = readRecorded(pathOf(release, 'suite.json.gz'));
-  const { suite, runs } = readResults(Buffer.from(text));
+  const { suite, runs } = storedRuns(Buffer.from(text));
   expect(suite).toMatchObject(storedIn(text));
   const stored = JSON.parse(text).runs;
   expect(runs.flatMap((run, at) => lostConclusions(stored[at], run))).toEqual([]);

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { PROJECT } from '../../../src/kernel/registry.ts';
-import { readResult } from '../../../src/results/format/read-result.ts';
+import { storedRun } from '../../results/stored.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { tinyRing } from '../../tiny-ring.ts';
 import { commandOf, ended, runLab, startLab } from '../lab-process.ts';
@@ -39,7 +39,7 @@ test('Ctrl-C ends a series with 130; each run keeps its finished cells in a file
   expect(stdout).toMatch(/Run 1: .*\.html\nRun 2: .*\.html\n$/);
   expect(code).toBe(130);
   const files = readdirSync(join(out, 'ringbuf')).filter((name) => name.endsWith('.json'));
-  const records = files.map((name) => readResult(readFileSync(join(out, 'ringbuf', name), 'utf8')));
+  const records = files.map((name) => storedRun(readFileSync(join(out, 'ringbuf', name), 'utf8')));
   expect(records).toHaveLength(2);
   expect(new Set(records.map(({ seriesId }) => seriesId)).size).toBe(1);
   for (const { complete, cells } of records) {

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { readResult } from '../../../src/results/format/read-result.ts';
 import type { AnyRun } from '../../../src/results/format/schema.ts';
+import { storedRun } from '../../results/stored.ts';
 
 /** The shortest run there is: one cell, visited three times. */
 export const SHORT = ['ringbuf', '--quick', '--backend', 'js', '--pin', 'none', '--subjects', 'spsc-lamport'];
@@ -12,5 +12,5 @@ export const SHORT = ['ringbuf', '--quick', '--backend', 'js', '--pin', 'none', 
 export function resultIn(out: string): AnyRun {
   const files = readdirSync(join(out, 'ringbuf')).filter((name) => !/^\w{26}\.png$/.test(name));
   expect(files.map((name) => name.replace(/^\w{26}/, 'ID')).sort()).toEqual(['ID.html', 'ID.json']);
-  return readResult(readFileSync(join(out, 'ringbuf', files.find((name) => name.endsWith('.json'))!), 'utf8'));
+  return storedRun(readFileSync(join(out, 'ringbuf', files.find((name) => name.endsWith('.json'))!), 'utf8'));
 }

@@ -118,7 +118,7 @@ test('exit codes tell regressions, missing verdicts and files that cannot be com
   expect(sentences[0]).toMatch(/cut\.json: Expected JSON, .*cut off/);
   expect(sentences[1]).toMatch(/new\.json: Expected schemaVersion .*, found "3\.0"/);
   expect(sentences[2]).toMatch(/none\.json: Expected a result file, found none/);
-  expect(JSON.parse(refused[3].stdout)).toMatchObject({ schema: 'lab-comparison', schemaVersion: '2.1' });
+  expect(JSON.parse(refused[3].stdout)).toMatchObject({ schema: 'lab-comparison', schemaVersion: '3.0' });
   for (const line of ends[0].stdout.split('\n')) expect(line.length).toBeLessThanOrEqual(80);
 });
 

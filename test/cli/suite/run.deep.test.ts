@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, test } from 'vitest';
-import { readResults } from '../../../src/results/format/read-result.ts';
+import { storedRuns } from '../../results/stored.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { ended, start } from '../lab-process.ts';
 
@@ -10,7 +10,7 @@ const SMALL = ['--machine', 'core:2 pu:1', '--seed', '1'];
 
 function suiteIn(out: string) {
   const [name] = readdirSync(join(out, 'suite')).filter((file) => file.endsWith('.json'));
-  return readResults(readFileSync(join(out, 'suite', name))).suite!;
+  return storedRuns(readFileSync(join(out, 'suite', name))).suite!;
 }
 
 test('a suite writes one result file, a summary, a report for each lab and the index, and prints the answers', async () => {
@@ -56,7 +56,7 @@ test('--runs writes a file for each run, with one series id and seeds of their o
   const { code, stdout, stderr } = await ended(start('suite', ...SMALL, '--labs', 'numa', '--runs', '2', '--out', out));
   expect(code, stderr).toBe(0);
   const files = readdirSync(join(out, 'suite')).filter((file) => file.endsWith('.json'));
-  const runs = files.flatMap((file) => readResults(readFileSync(join(out, 'suite', file))).runs);
+  const runs = files.flatMap((file) => storedRuns(readFileSync(join(out, 'suite', file))).runs);
   expect(runs.map(({ config }) => config.seed).sort()).toEqual([1, 2]);
   expect(runs[0].seriesId).toBe(runs[1].seriesId);
   expect(stdout).toMatch(/^Running 1 lab 2 times .*^Run 2: /ms);

@@ -6,7 +6,7 @@ import { FLAGS, readSuiteRequest } from '../../../src/cli/suite/request.ts';
 import { SuiteFile } from '../../../src/cli/suite/suite-file.ts';
 import { readArguments } from '../../../src/cli/terminal/arguments.ts';
 import type { Output } from '../../../src/cli/terminal/output.ts';
-import { readResults } from '../../../src/results/format/read-result.ts';
+import { storedRuns } from '../../results/stored.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { callAll } from '../calls.ts';
 
@@ -30,7 +30,7 @@ test('a lab that throws, or that the machine cannot run, does not stop the other
   const host = { ...first.request.host, prepare: () => Promise.reject(new Error('Out of threads.')) };
   const broken = { ...first, request: { ...first.request, host } };
   await measureLabs([broken, ...others], file, SILENT, new AbortController().signal);
-  const { runs, notMeasured } = readResults(readFileSync(file.path)).suite!;
+  const { runs, notMeasured } = storedRuns(readFileSync(file.path)).suite!;
   expect(runs.map(({ lab }) => lab.name)).toEqual(['ladder']);
   expect(notMeasured).toMatchObject([
     { lab: 'numa', reason: 'Out of threads.', failed: true },

@@ -15,9 +15,9 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { PROJECT } from '../../../src/io/paths.mjs';
-import { readResult } from '../../../src/results/format/read-result.ts';
 import type { AnyRun } from '../../../src/results/format/schema.ts';
 import { ended, start } from '../../cli/lab-process.ts';
+import { storedRun } from '../../results/stored.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { Daemons, requirePrograms, until } from './daemons.ts';
 import { SLURM_PROGRAMS, startSlurm } from './slurm-cluster.ts';
@@ -82,7 +82,7 @@ describe.concurrent('a fleet', () => {
 
   function resultsIn(out: string): Map<string | null, AnyRun> {
     const files = readdirSync(join(out, 'counters')).filter((name) => name.endsWith('.json'));
-    const records = files.map((name) => readResult(readFileSync(join(out, 'counters', name), 'utf8')));
+    const records = files.map((name) => storedRun(readFileSync(join(out, 'counters', name), 'utf8')));
     return new Map(records.map((record) => [record.machine.label, record]));
   }
 
