@@ -103,14 +103,17 @@ describe.for(Object.entries(SENDERS))('%s', ([, send]) => {
     }
   });
 
-  test.for(Object.entries(UNSENDABLE))('delivers an error without a field that has %s', async ([, value]) => {
+  test.for(Object.entries(UNSENDABLE))('delivers an error without only the part that is %s', async ([, value]) => {
     const messages = channel<Error>({ capacity: 2 ** 16 });
     await send(
       messages as Channel,
-      Object.assign(new Error('outer', { cause: value }), { code: 'E', nested: { value } }),
+      Object.assign(new Error('outer', { cause: value }), { code: 'E', nested: { value, id: 1 } }),
     );
     const error = messages.receive()!;
-    expect([error.message, 'cause' in error, { ...error }]).toEqual(['outer', false, { code: 'E' }]);
+    // An array stays, with a hole in place of the part.
+    const rest = Array.isArray(value) ? { value: new Array(1) } : {};
+    expect([error.message, error.cause]).toStrictEqual(['outer', rest.value]);
+    expect({ ...error }).toStrictEqual({ code: 'E', nested: { ...rest, id: 1 } });
   });
 
   test.for([
@@ -183,6 +186,20 @@ test('an error keeps its class, its stack and the fields that can be cloned', ()
   expect(timeout).toBeInstanceOf(DOMException);
   expect([timeout.name, timeout.message]).toEqual(['TimeoutError', 'late']);
   expect((several as AggregateError).errors[0]).toBe(plain);
+});
+
+test.for<[string, unknown]>([
+  ['use postMessage,', new Blob(['a'])],
+  ['use postMessage,', new SharedArrayBuffer(4)],
+  ['use postMessage,', channel()],
+  ['use postMessage with a transfer list', new ReadableStream()],
+  ['convert it', new URL('file:///a')],
+  ['convert it', new Headers()],
+  ['convert it', Promise.resolve()],
+  ['convert it', () => {}],
+  ['convert it', new Amount()],
+])('%# the advice is to %s', ([advice, value]) => {
+  expect(() => channel().send({ value })).toThrow(`in 'value': ${advice}`);
 });
 
 test('an invalid date stays one', () => {

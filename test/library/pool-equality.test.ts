@@ -81,7 +81,7 @@ async function outcomeOf(copy: () => unknown): Promise<unknown> {
   try {
     return await copy();
   } catch (error) {
-    return `${(error as Error).name}: ${(error as Error).message}`;
+    return (error as Error).name;
   }
 }
 

@@ -73,11 +73,13 @@ test('one item starts one thread', async () => {
   expect(await many.map([{ returns: 'thread' }], WORK)).toEqual([first]);
 });
 
+const UNCLONEABLE = 'item 2 failed: Function could not be cloned: convert it to plain data, or leave it out.';
+
 test.for<[what: string, item: Item | (() => void), message: string]>([
   ['a call that throws', { throws: 'no picture' }, 'item 2 failed: no picture'],
   ['a thread that exits', { exits: 3 }, 'item 2 failed: its thread ended with exit code 3'],
-  ['an item that cannot be cloned', () => 0, 'item 2 failed: () => 0 could not be cloned.'],
-  ['a result that cannot be cloned', { returns: 'function' }, 'item 2 failed: () => index could not be cloned.'],
+  ['an item that cannot be cloned', () => 0, UNCLONEABLE],
+  ['a result that cannot be cloned', { returns: 'function' }, UNCLONEABLE],
 ])('%s is an error with the number of the item, and the pool goes on', async ([, item, message]) => {
   for (const chunk of [1, 4]) {
     const failed = workers.map([0, 1, item, 3], WORK, { chunk });

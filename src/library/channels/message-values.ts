@@ -1,9 +1,11 @@
 /** A message that is neither a string nor a typed array travels in the library's format if it can, and in V8's if not. */
 import type { Binary } from '../values/buffers.ts';
-import { loadV8 } from '../values/clone.ts';
+import { cloneValue, loadV8 } from '../values/clone.ts';
 import { Copy } from '../values/copy.ts';
 import type { EncoderRules } from '../values/encoder.ts';
-import { type Key, unpack } from '../values/notes.ts';
+import { CONVERT_ADVICE, needsTransfer } from '../values/failures.ts';
+import { unpack } from '../values/notes.ts';
+import { isHandle, isPlainObject } from '../values/parts.ts';
 import type { Rules } from '../values/rules.ts';
 
 /** The encoder is faster than V8's format at any size, so its only limit is the longest message of the largest channel. */
@@ -18,19 +20,32 @@ export const ENCODER_RULES: EncoderRules = {
 export class Unsendable extends TypeError {
   readonly code = 'ERR_CROSSCORE_INVALID_ARGUMENT';
 
-  constructor(found: string, key?: Key, options?: ErrorOptions) {
-    const where = typeof key === 'string' ? ` in '${key}'` : '';
-    super(`Expected a value that a channel can copy, found ${found}${where}: convert it, or use postMessage.`, options);
+  constructor(found: string, advice: string, options?: ErrorOptions) {
+    super(`Expected a value that a channel can copy, found ${found}: ${advice}.`, options);
   }
 }
 
 const RULES: Rules = {
   // A small Buffer shares its ArrayBuffer with unrelated ones.
   trims: (_, parts: readonly Binary[]) => parts.length === 1 || parts.some(Buffer.isBuffer),
-  refuse(found, key) {
-    throw new Unsendable(found, key);
-  },
+  refuse: (part, found) => new Unsendable(found, adviceFor(part)),
 };
+
+function adviceFor(part: unknown): string {
+  if (needsTransfer(part)) return 'use postMessage with a transfer list, or leave it out';
+  return survivesPosting(part) ? 'use postMessage, or leave it out' : CONVERT_ADVICE;
+}
+
+/** An instance with private fields can be posted too, but arrives empty. */
+function survivesPosting(part: unknown): boolean {
+  // Cloning a shared object would count as sending it to a thread.
+  if (typeof part === 'object' && isHandle(part!)) return true;
+  try {
+    return !isPlainObject(cloneValue(part as object));
+  } catch {
+    return false;
+  }
+}
 
 /**
  * Returns a copy for `serialize`.
@@ -38,7 +53,8 @@ const RULES: Rules = {
  * @throws TypeError if the message cannot be copied, and whatever its getters throw.
  */
 export function copyMessage(message: unknown): Copy {
-  if (message === undefined) throw new Unsendable('undefined, which a receiver could not tell from a timeout');
+  if (message === undefined)
+    throw new Unsendable('undefined, which a receiver could not tell from a timeout', 'send null');
   return Copy.of(message, RULES);
 }
 
@@ -52,7 +68,7 @@ export function serialize(copies: readonly Copy[]): Uint8Array {
       serializer.writeValue(notes);
     }
   } catch (cause) {
-    throw new Unsendable('a message that is too long or has a detached buffer', undefined, { cause });
+    throw new Unsendable('a message that is too long', 'send parts', { cause });
   }
   return serializer.releaseBuffer();
 }

@@ -62,7 +62,7 @@ export function encodeText(form: i32, content: string, cells = NO_CELLS): Encode
 /** It does not copy the elements. */
 export function encodeArray(array: NodeJS.TypedArray): Encoded {
   const index = ARRAY_NAMES.indexOf(array[Symbol.toStringTag]);
-  if (index < 0) throw new Unsendable(typeName(array));
+  if (index < 0) throw new Unsendable(typeName(array), 'use postMessage');
   return { form: index << ARRAY_SHIFT, cells: NO_CELLS, content: bytesOf(array) };
 }
 

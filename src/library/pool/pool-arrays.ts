@@ -12,6 +12,7 @@ export interface NumericArray extends ArrayBufferView, ArrayLike<number | bigint
 }
 
 interface NumericArrayClass {
+  readonly BYTES_PER_ELEMENT: number;
   new (source: number | NumericArray): NumericArray;
   new (buffer: ArrayBufferLike, byteOffset: number, length: number): NumericArray;
 }

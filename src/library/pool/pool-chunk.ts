@@ -8,9 +8,17 @@ import { isThenable } from '../thenable.ts';
 import { Copy } from '../values/copy.ts';
 import type { Notes } from '../values/notes.ts';
 import type { Rules } from '../values/rules.ts';
-import { classOf, fromPortable, type NumericArray } from './pool-arrays.ts';
+import { classOf, fromPortable, isShared, type NumericArray } from './pool-arrays.ts';
 import { pack } from './pool-errors.ts';
-import { type Chunk, type Failure, IS_WRITING, ITEM, type Results, type Target } from './pool-messages.ts';
+import {
+  type Chunk,
+  type Failure,
+  IS_WRITING,
+  ITEM,
+  type Results,
+  type Target,
+  unsharedBuffersOf,
+} from './pool-messages.ts';
 import { Posted } from './pool-values.ts';
 import { takeTransfer } from './transfer.ts';
 
@@ -56,8 +64,9 @@ export class ChunkRun {
       for (let pending = this.#callNext(call); pending; pending = this.#callNext(call)) this.#add(await pending);
     } while (this.#writeBlock() && this.#done < this.#items.length);
     const elapsedMs = performance.now() - began;
-    const reply: Results = { count: this.#done, results: this.#into ? undefined : this.#results, elapsedMs };
-    return new Posted(reply, [...this.#transfer], this.#notes);
+    const into = this.#into && !isShared(this.#into) ? this.#chunk.into : undefined;
+    const reply: Results = { count: this.#done, results: this.#into ? undefined : this.#results, into, elapsedMs };
+    return new Posted(reply, [...this.#transfer, ...unsharedBuffersOf(this.#chunk)], this.#notes);
   }
 
   /** Stops the map in all threads now, as the pool may be busy for a long time before it reads the reply. */

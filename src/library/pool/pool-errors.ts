@@ -32,13 +32,13 @@ export function failure(code: ErrorCode, what: string, cause: unknown): Error {
   return codedError(code, `${what} failed: ${describe(cause)}`, { cause });
 }
 
-/** Names the first of `values` that cannot be posted: `item 17`. `first` is the index of `values[0]` in its map. */
-export function uncloneableItem(values: readonly unknown[], first: number): string | undefined {
-  for (const [at, value] of values.entries()) {
+/** Returns the failure of the first of `items` that cannot be posted. `first` is the index of `items[0]` in its map. */
+export function uncloneableItem(items: readonly unknown[], first: number): Error | undefined {
+  for (const [at, item] of items.entries()) {
     try {
-      cloneValue(Copy.of(value, {}).packed);
-    } catch {
-      return `item ${first + at}`;
+      cloneValue(Copy.of(item, {}).packed);
+    } catch (cause) {
+      return failure('ERR_CROSSCORE_TASK_FAILED', `item ${first + at}`, cause);
     }
   }
 }

@@ -5,10 +5,19 @@ import { allocateWords } from '../memory/blocks.ts';
 import type { ErrorCode } from '../memory/errors.ts';
 import { unpack } from '../values/notes.ts';
 import { onAbort } from '../waiting/on-abort.ts';
-import { isShared, type NumericArray, toPortable } from './pool-arrays.ts';
+import { classOf, fromPortable, isShared, type NumericArray, type PortableArray, toPortable } from './pool-arrays.ts';
 import { failure, uncloneableItem } from './pool-errors.ts';
 import type { Items } from './pool-items.ts';
-import { CHUNK, type Chunk, FAILED, type Failure, type Results, type Target, type Task } from './pool-messages.ts';
+import {
+  CHUNK,
+  type Chunk,
+  FAILED,
+  type Failure,
+  type Results,
+  type Target,
+  type Task,
+  unsharedBuffersOf,
+} from './pool-messages.ts';
 import { Posted, Unpacked } from './pool-values.ts';
 
 /** A chunk's length, by the time that the last items took. The shortest takes longer than a message. */
@@ -68,15 +77,25 @@ class Range implements Task {
 
   parcel(): Posted {
     const { job, first, end } = this;
-    const { list, output, scratch, needWalk } = job.items;
+    const { list, output, scratch, walk } = job.items;
+    const moved = Array.isArray(list) || isShared(list) ? undefined : list.slice(first, end);
     const chunk: Chunk = {
       stop: job.stop,
       first,
-      items: Array.isArray(list) ? list.slice(first, end) : toPortable(list.subarray(first, end)),
-      into: output && toPortable(output.subarray(first, end)),
+      items: Array.isArray(list) ? list.slice(first, end) : toPortable(moved ?? list.subarray(first, end)),
+      into: output ? toPortable(output.subarray(first, end)) : job.into && this.#createOutput(job.into, moved),
       newBytes: scratch?.isNew ? Math.ceil((scratch.buffer.byteLength * (end - first)) / list.length) : 0,
     };
-    return needWalk ? new Unpacked(this.target, chunk) : new Posted(chunk);
+    const transfer = unsharedBuffersOf(chunk);
+    return walk ? new Unpacked(walk, chunk, transfer) : new Posted(chunk, transfer);
+  }
+
+  /** If the moved items have elements of the same size, each result overwrites its own item. */
+  #createOutput(into: NumericArray, moved: NumericArray | undefined): PortableArray {
+    const Output = classOf(into);
+    const length = this.end - this.first;
+    const isSameSize = moved?.byteLength === length * Output.BYTES_PER_ELEMENT;
+    return toPortable(isSameSize ? new Output(moved.buffer, 0, length) : new Output(length));
   }
 
   receive(header: i32, reply: unknown): void {
@@ -93,8 +112,8 @@ class Range implements Task {
 
   failToSend(cause: unknown): void {
     const items = this.job.items.list;
-    const item = Array.isArray(items) ? uncloneableItem(items.slice(this.first, this.end), this.first) : undefined;
-    this.fail('ERR_CROSSCORE_TASK_FAILED', cause, item ?? this.#name);
+    const error = Array.isArray(items) ? uncloneableItem(items.slice(this.first, this.end), this.first) : undefined;
+    this.reject(error ?? failure('ERR_CROSSCORE_TASK_FAILED', this.#name, cause));
   }
 
   /** Rejects the map with an error that says what has failed: `item 17`, a module, or one of a range of items. */
@@ -173,9 +192,10 @@ export class Job {
     this.#reject(reason);
   }
 
-  store(first: number, { count, results, elapsedMs }: Results): void {
+  store(first: number, { count, results, into, elapsedMs }: Results): void {
     const { output, scratch } = this.items;
     if (results) for (let at = 0; at < count; at++) this.#found[first + at] = results[at];
+    else if (into) copyInto.call(this.into, fromPortable(into), first);
     // plain: the reply has published these elements
     else if (!isShared(this.into!)) copyInto.call(this.into, output!.subarray(first, first + count), first);
     this.#done += count;

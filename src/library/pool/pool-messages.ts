@@ -1,5 +1,6 @@
 /** What a pool and one of its threads say to each other through their link (pool-link.ts). */
 
+import { types } from 'node:util';
 import type { MessagePort } from 'node:worker_threads';
 import type { i32, Words } from '../../contract.ts';
 import type { ErrorCode } from '../memory/errors.ts';
@@ -85,10 +86,16 @@ export interface Chunk {
   /** The index of the first item. */
   readonly first: number;
   readonly items: unknown[] | PortableArray;
-  /** Takes the results in shared memory, if the map has `into`. It may cover the same elements as `items`. */
+  /** Takes the results, if the map has `into`. It may cover the same elements as `items`. */
   readonly into: PortableArray | undefined;
   /** The chunk's part of the shared memory that was allocated for this map. */
   readonly newBytes: number;
+}
+
+/** The ordinary buffers of a chunk's typed arrays. They move to the thread and back, so that it keeps none when it is idle. */
+export function unsharedBuffersOf({ items, into }: Chunk): ArrayBuffer[] {
+  const buffers = new Set([Array.isArray(items) ? undefined : items.buffer, into?.buffer]);
+  return [...buffers].filter(types.isArrayBuffer);
 }
 
 export interface Results {
@@ -96,6 +103,8 @@ export interface Results {
   readonly count: number;
   /** Undefined if the map has `into`. */
   readonly results: unknown[] | undefined;
+  /** That of the chunk, unless it is shared. */
+  readonly into: PortableArray | undefined;
   readonly elapsedMs: number;
 }
 

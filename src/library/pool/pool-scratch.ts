@@ -4,6 +4,9 @@
  */
 import { countSharedMemory } from '../memory/pressure.ts';
 
+/** Each thread keeps a buffer until its next garbage collection, and an idle one makes none. Larger maps move slices. */
+export const MAX_SCRATCH_BYTES = 2 ** 24;
+
 /** A small map must not keep a large buffer alive. */
 const MAX_WASTE_RATIO = 4;
 

@@ -6,6 +6,7 @@ import { Copy } from '../values/copy.ts';
 import { decoderOf } from '../values/decoder.ts';
 import { type EncoderRules, encodeValue } from '../values/encoder.ts';
 import type { Notes } from '../values/notes.ts';
+import type { Rules } from '../values/rules.ts';
 import { isStream } from './pool-streams.ts';
 import { takeTransfer } from './transfer.ts';
 
@@ -69,15 +70,16 @@ export class Posted {
 
 /** A user's value. It is walked only when it is posted, because a call that has to wait needs another kind of copy. */
 export class Unpacked extends Posted {
-  readonly #keepsBuffers: boolean;
+  readonly #rules: Rules;
 
-  constructor({ keepsBuffers }: Encoding, value: unknown, transfer?: readonly Transferable[]) {
+  constructor(rules: Rules, value: unknown, transfer?: readonly Transferable[]) {
     super(value, transfer);
-    this.#keepsBuffers = keepsBuffers;
+    this.#rules = rules;
   }
 
   override packed(): Posted {
-    const { value, notes } = Copy.of(this.value, { keepsBuffers: this.#keepsBuffers, transfer: this.transfer });
+    const { keepsBuffers, trims } = this.#rules;
+    const { value, notes } = Copy.of(this.value, { keepsBuffers, trims, transfer: this.transfer });
     return new Posted(value, this.transfer, notes);
   }
 }

@@ -10,6 +10,7 @@ import { type Binary, bufferOf } from '../values/buffers.ts';
 import { cloneValue } from '../values/clone.ts';
 import { Copy } from '../values/copy.ts';
 import { type Collection, type Packed, unpack } from '../values/notes.ts';
+import { findPath } from '../values/paths.ts';
 import {
   type CountedArray,
   type ElementsKind,
@@ -119,7 +120,7 @@ export class DataCopy {
 
   #lostWrite(part: object): Error {
     return typeError(
-      `A loop has written to ${findPath(part, this.#parts)}, of which each thread has its own copy. Use a typed array on a SharedArrayBuffer, or return results with collect().`,
+      `A loop has written to ${placeOf(part, this.value)}, of which each thread has its own copy. Use a typed array on a SharedArrayBuffer, or return results with collect().`,
     );
   }
 }
@@ -134,32 +135,14 @@ function requireCloneable<T>(clone: () => T): T {
 }
 
 function unshared(part: Binary, copy: Copy): Error {
-  unpack(copy);
   return typeError(
-    `${findPath(part, copy.objects.copies())} (${typeName(part)}) is not in shared memory, so each thread would write to its own copy. Create it on a SharedArrayBuffer.`,
+    `${placeOf(part, unpack(copy))} (${typeName(part)}) is not in shared memory, so each thread would write to its own copy. Create it on a SharedArrayBuffer.`,
   );
 }
 
-/** Says where a part is in the data, as in `data.rows.1`. It searches backwards for each object that refers to the last. */
-function findPath(part: object, parts: readonly object[]): string {
-  let path = '';
-  let child = part;
-  for (const parent of parts.slice(0, parts.includes(part) ? parts.indexOf(part) : undefined).reverse()) {
-    const key = findKey(parent, child);
-    if (key === undefined) continue;
-    path = `.${key}${path}`;
-    child = parent;
-  }
-  return `data${path}`;
-}
-
-function findKey(parent: object, child: object): string | undefined {
-  if (!isCollection(parent))
-    return Object.getOwnPropertyNames(parent).find((key) => Reflect.get(parent, key) === child);
-  const entries = [...parent.entries()];
-  const at = entries.findIndex((entry) => entry.includes(child));
-  if (at < 0) return undefined;
-  return types.isMap(parent) ? `${at}.${entries[at].indexOf(child)}` : `${at}`;
+/** Says where a part is in the data, as in `data.rows.1`. */
+function placeOf(part: object, data: unknown): string {
+  return ['data', ...(findPath(data, part) ?? [])].join('.');
 }
 
 /** @param kinds - those of the arrays that have only numbers. */

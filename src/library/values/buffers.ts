@@ -10,7 +10,7 @@ export interface BufferRules {
   /** What is moved instead of copied. */
   readonly transfer?: readonly unknown[];
   /** Whether the parts that refer to a buffer get only the bytes that they cover. Those that overlap go on sharing them. */
-  readonly trims?: (buffer: ArrayBuffer, parts: readonly Binary[]) => boolean;
+  readonly trims?: ((buffer: ArrayBuffer, parts: readonly Binary[]) => boolean) | undefined;
 }
 
 /** A range of a buffer's bytes, and the parts that lie in it. */
@@ -37,6 +37,16 @@ export function bufferOf(part: Binary): ArrayBufferLike {
   return getName.call(part) ? getBuffer.call(part) : Reflect.get(DataView.prototype, 'buffer', part);
 }
 
+/** Node.js 20 lacks the property `detached`. */
+export function isDetached(buffer: ArrayBuffer): boolean {
+  try {
+    if (buffer.byteLength === 0) new Uint8Array(buffer);
+    return false;
+  } catch {
+    return true;
+  }
+}
+
 /** Returns what takes the place of those parts that the copy does not borrow, and the new buffers under them. */
 export function replaceBuffers(
   binaries: readonly Binary[],
@@ -51,9 +61,8 @@ export function replaceBuffers(
     for (const region of trims?.(buffer, parts) ? findRegions(parts) : [{ start: 0, end: byteLength, parts }]) {
       const isWhole = region.end - region.start === byteLength;
       if (isWhole && !isKept) continue;
-      // Only a clone keeps a buffer resizable, and reports one that is detached.
-      const copies =
-        isWhole && (buffer.resizable || byteLength === 0) ? cloneValue(region.parts) : copyRegion(buffer, region);
+      // Only a clone keeps a buffer resizable.
+      const copies = isWhole && buffer.resizable ? cloneValue(region.parts) : copyRegion(buffer, region);
       for (let at = 0; at < copies.length; at++) replacements.set(region.parts[at], copies[at]);
       ownBuffers.push(bufferOf(copies[0]) as ArrayBuffer);
     }

@@ -35,20 +35,16 @@ export class Copies {
   /** Returns the copy. */
   add<T extends object>(object: object, copy: T): T {
     this.#recent.push(object);
-    if (this.#recentCopies.push(copy) > (this.#maps ? MAX_SEARCHED_BESIDE_MAP : MAX_SEARCHED)) this.keepRecent();
+    if (this.#recentCopies.push(copy) > (this.#maps ? MAX_SEARCHED_BESIDE_MAP : MAX_SEARCHED)) this.#keepRecent();
     return copy;
   }
 
-  keepRecent(): void {
+  #keepRecent(): void {
     this.#maps ??= [new Map()];
     if (this.#maps[this.#maps.length - 1].size >= MAX_MAP_SIZE) this.#maps.push(new Map());
     const map = this.#maps[this.#maps.length - 1];
     for (let at = 0; at < this.#recent.length; at++) map.set(this.#recent[at], this.#recentCopies[at]);
-    this.forgetRecent();
-  }
-
-  /** Setting the length to 0 would free the arrays, and allocating them again takes longer than a small item. */
-  forgetRecent(): void {
+    // Setting the length to 0 would free the arrays, and allocating them again takes longer.
     while (this.#recent.pop()) this.#recentCopies.pop();
   }
 

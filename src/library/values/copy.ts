@@ -7,16 +7,16 @@
  */
 import { types } from 'node:util';
 import { typeError } from '../memory/errors.ts';
-import { type Binary, bufferOf, isBinary, replaceBuffers } from './buffers.ts';
+import { type Binary, bufferOf, isBinary, isDetached, replaceBuffers } from './buffers.ts';
 import { cloneValue } from './clone.ts';
 import { Copies } from './copies.ts';
 import { createDate, readTime } from './dates.ts';
 import { isError, takeErrorApart } from './errors.ts';
+import { cloneError, describePart } from './failures.ts';
 import { type Collection, type Fields, fillCollection, type Key, type Notes, type Packed } from './notes.ts';
 import {
   cloneAsPlain,
   copyByKeys,
-  describeOpaque,
   hasOwnGetter,
   isDense,
   isHandle,
@@ -24,6 +24,7 @@ import {
   isPlainObject,
   isSimpleArray,
 } from './parts.ts';
+import { findPath } from './paths.ts';
 import type { Rules } from './rules.ts';
 import { isCloneableView, uncloneableView } from './views.ts';
 
@@ -36,12 +37,9 @@ const MAX_DEPTH = 200;
 const GETTER_DEPTH = MAX_DEPTH - 16;
 /** Below this depth in an error, an object with a getter is copied or left out as a whole, for the same reason. */
 const OPTIONAL_GETTER_DEPTH = 4;
-/**
- * An item of a list with no more fields is copied again faster than it is remembered. One in so many is remembered all the
- * same, so that an object that many items refer to is soon found.
- */
-const MAX_SMALL_FIELDS = 32;
-const REMEMBERED_EVERY = 17;
+
+/** The prototypes of the objects of Node.js that have been cloned, so that further ones need no trial. */
+const cloneable = new WeakSet<object>();
 
 /** A field of a part of the copy. */
 type Slot = readonly [holder: Fields, key: Key];
@@ -56,6 +54,7 @@ export class Copy implements Packed {
   /** The buffers that were allocated for the copy. */
   ownBuffers: readonly ArrayBuffer[] | undefined;
   readonly objects: Copies;
+  readonly #original: unknown;
   readonly #rules: Rules;
   /** Whether this walk only tries whether a field of an error can be copied. */
   readonly #isTrial: boolean;
@@ -69,13 +68,12 @@ export class Copy implements Packed {
 
   /**
    * @param notes - those of earlier values of the same message, to which it adds.
-   * @throws what `structuredClone` or a getter would throw, and a RangeError for a view that cloning would corrupt.
+   * @throws a DataCloneError or the error of `refuse`, what a getter throws, and a RangeError for a view that cloning would corrupt.
    */
   static of(value: unknown, rules: Rules, notes?: Notes): Copy {
-    const copy = new Copy(rules, notes);
+    const copy = new Copy(value, rules, notes);
     const root = [value];
     if (rules.isThrown) copy.#optionalSlots = [[root as never, 0, 0]];
-    else if (rules.isList) root[0] = copy.#copyItems(value as unknown[]);
     else root[0] = copy.#copy(value, root as never, 0, 0);
     copy.#finish();
     if (!(0 in root)) throw typeError('The thrown value cannot be cloned.');
@@ -83,7 +81,8 @@ export class Copy implements Packed {
     return copy;
   }
 
-  private constructor(rules: Rules, notes: Notes | undefined, known?: Copies) {
+  private constructor(original: unknown, rules: Rules, notes: Notes | undefined, known?: Copies) {
+    this.#original = original;
     this.#rules = rules;
     this.notes = notes;
     this.objects = new Copies(known);
@@ -112,27 +111,12 @@ export class Copy implements Packed {
       for (const [collection, entries] of this.#collections) fillCollection(collection, entries);
   }
 
-  /** It replaces the items by their copies, in place. */
-  #copyItems(items: unknown[]): unknown[] {
-    // The loop would make V8 box the numbers.
-    if (items.findIndex(isNoNumber) < 0) return items;
-    for (let at = 0; at < items.length; at++) {
-      const sizeBefore = this.size;
-      items[at] = this.#copy(items[at], items as never, at, 0);
-      // The fields of errors are copied last, and may refer to the rest of their items.
-      const isSmall = this.size - sizeBefore <= MAX_SMALL_FIELDS && !this.#optionalSlots;
-      if (isSmall && at % REMEMBERED_EVERY !== 0) this.objects.forgetRecent();
-      else this.objects.keepRecent();
-    }
-    return items;
-  }
-
   #copy(part: unknown, holder: Fields, key: Key, depth: number): unknown {
     if (typeof part !== 'object' || part === null) return this.#notePrimitive(part, key);
     const known = this.objects.find(part);
     if (known) return known;
     // A channel reads through a proxy, because looking for one would slow down its encoder.
-    if (!this.#rules.refuse && types.isProxy(part)) return cloneValue(part);
+    if (!this.#rules.refuse && types.isProxy(part)) this.#reject(part, key);
     if (Array.isArray(part)) return this.#copyArray(part, depth + 1);
     // This is several times as fast as asking for the prototype. The plain objects that it misses only take longer.
     return part.constructor === Object
@@ -142,11 +126,15 @@ export class Copy implements Packed {
 
   #notePrimitive(part: unknown, key: Key): unknown {
     if (typeof part === 'string') this.characters += part.length;
-    else if (typeof part === 'function' || typeof part === 'symbol') {
-      this.#rules.refuse?.(typeof part === 'function' ? 'Function' : 'Symbol', key);
-      cloneValue(part); // It throws the platform's error.
-    }
+    else if (typeof part === 'function' || typeof part === 'symbol') this.#reject(part, key);
     return part;
+  }
+
+  #reject(part: unknown, key: Key, cause?: unknown): never {
+    // An error only loses the field, so nobody reads this message.
+    const path = this.#isInError ? [] : (findPath(this.#original, part) ?? [key]);
+    const found = path.length > 0 ? `${describePart(part)} in '${path.join('.')}'` : describePart(part);
+    throw this.#rules.refuse?.(part, found) ?? cloneError(part, found, cause);
   }
 
   #copyFields(object: object, key: Key, depth: number): object {
@@ -240,13 +228,23 @@ export class Copy implements Packed {
   /** Only Node.js knows how to clone its own objects, such as a Blob, and which ones it cannot clone. */
   #copyOpaque(object: object, key: Key): object {
     const { isKept, refuse } = this.#rules;
-    if (refuse) return this.objects.add(object, cloneAsPlain(object) ?? refuse(describeOpaque(object), key));
-    return isKept || this.#isTrial ? this.objects.add(object, cloneValue(object)) : object;
+    if (refuse) return this.objects.add(object, cloneAsPlain(object) ?? this.#reject(object, key));
+    const isBorrowed = !isKept && !this.#isTrial;
+    const prototype = Object.getPrototypeOf(object) ?? object;
+    if (isBorrowed && cloneable.has(prototype)) return object;
+    let clone: object;
+    try {
+      clone = cloneValue(object);
+    } catch (cause) {
+      this.#reject(object, key, cause);
+    }
+    cloneable.add(prototype);
+    return isBorrowed ? object : this.objects.add(object, clone);
   }
 
   /** The getters of a shared object must run when it is posted (shared-memory.ts). */
   #borrowHandle(handle: object, key: Key): object {
-    this.#rules.refuse?.((handle as { kind: string }).kind, key);
+    if (this.#rules.refuse) this.#reject(handle, key);
     return handle;
   }
 
@@ -277,7 +275,6 @@ export class Copy implements Packed {
     try {
       if (typeof field === 'object' && field !== null && !this.objects.find(field)) {
         if (
-          !this.#rules.refuse &&
           !types.isProxy(field) &&
           (Array.isArray(field) || isPlainObject(field)) &&
           !isHandle(field) &&
@@ -287,7 +284,7 @@ export class Copy implements Packed {
           return;
         }
         // Whatever else has a part that cannot be copied, such as a socket, is left out as a whole.
-        const trial = new Copy(this.#rules, undefined, this.objects);
+        const trial = new Copy(field, this.#rules, undefined, this.objects);
         trial.#copy(field, holder, key, 0);
         trial.#runDeferred();
       }
@@ -308,9 +305,9 @@ export class Copy implements Packed {
   /** It stays in place until all views of its buffer are known. */
   #noteBinary(part: Binary, holder: Fields, key: Key): Binary {
     const buffer = bufferOf(part);
-    if (types.isSharedArrayBuffer(buffer)) this.#rules.refuse?.('shared memory', key);
-    else if (this.#isInError && this.#rules.errorsNeedSharing) throw typeError('The memory is not shared.');
-    else if (buffer.byteLength === 0 && this.#isTrial) cloneValue(part); // It throws if the buffer is detached.
+    const isShared = types.isSharedArrayBuffer(buffer);
+    if (isShared ? this.#rules.refuse : isDetached(buffer)) this.#reject(part, key);
+    if (!isShared && this.#isInError && this.#rules.errorsNeedSharing) throw typeError('The memory is not shared.');
     this.#binarySlots ??= [];
     this.#binarySlots.push([holder, key]);
     return part;

@@ -80,8 +80,3 @@ export function cloneAsPlain(object: object): object | undefined {
     return undefined;
   }
 }
-
-export function describeOpaque(object: object): string {
-  const type = typeName(object);
-  return type === 'Object' ? `an instance of ${object.constructor?.name} without public fields` : type;
-}

@@ -3,7 +3,7 @@ import { getHeapStatistics } from 'node:v8';
 import { afterAll, expect, test, vi } from 'vitest';
 import { pool } from '../../../src/library/index.ts';
 import { copyOfItems } from '../../../src/library/pool/pool-items.ts';
-import { Scratch } from '../../../src/library/pool/pool-scratch.ts';
+import { MAX_SCRATCH_BYTES, Scratch } from '../../../src/library/pool/pool-scratch.ts';
 
 const workers = pool({ threads: 2 });
 afterAll(() => workers.close());
@@ -100,10 +100,22 @@ test('a resizable buffer stays so in an item and in a result', async () => {
   expect([result.length, item.length]).toEqual([12, 8]);
 });
 
-test('small objects that items refer to in turn are soon copied no more', () => {
-  const categories = listOf(10, (id) => ({ id }));
-  const copies = copiesOf(listOf(10_000, (id) => ({ options: categories[id % 10] })));
-  expect(new Set(copies.map(({ options }) => options)).size).toBeLessThan(200);
+test.for([0, 1, 16, 300])('the items of a chunk share an object, also behind %i other items', async (count) => {
+  const shared = { count: 0 };
+  const items = [...listOf(count, () => ({ shared: { count: 0 } })), ...listOf(40, () => ({ shared }))];
+  const counts = await workers.map(items, moduleOf('(item) => ++item.shared.count'), { chunk: count + 20 });
+  expect(counts.slice(count, count + 20)).toEqual(listOf(20, (at) => at + 1));
+  expect([counts[count + 20], shared.count]).toEqual([1, 0]);
+});
+
+test.for([
+  { views: 'rows', step: 100, chunkBytes: 200 },
+  { views: 'windows that overlap', step: 10, chunkBytes: 280 },
+])('a chunk of $views has only their bytes', async ({ step, chunkBytes }) => {
+  const signal = Uint16Array.from({ length: 10_000 }, (_, at) => at);
+  const items = listOf(50, (id) => ({ view: signal.subarray(id * step, id * step + 100) }));
+  const seen = await workers.map(items, moduleOf('({ view }) => [view[99], view.buffer.byteLength]'), { chunk: 5 });
+  expect(seen).toEqual(listOf(50, (id) => [id * step + 99, chunkBytes]));
 });
 
 const CLASSES = [Uint8Array, Int32Array, Float32Array, Float64Array];
@@ -116,6 +128,27 @@ test.for(CLASSES)('a map reads a %o at the call, and fills an array of any class
     items.fill(0);
     expect([...(await mapping)]).toEqual(listOf(5001, (id) => (id % 100) + 1));
   }
+});
+
+test.for<[string, (length: number) => [items: Float64Array | number[], into: Float64Array | Int32Array]]>([
+  ['of one size', (length) => [new Float64Array(length), new Float64Array(length)]],
+  ['of two sizes', (length) => [new Float64Array(length), new Int32Array(length)]],
+  ['with shared items', (length) => [new Float64Array(new SharedArrayBuffer(8 * length)), new Float64Array(length)]],
+  ['with a shared into', (length) => [new Float64Array(length), new Int32Array(new SharedArrayBuffer(4 * length))]],
+  ['with a list of items', (length) => [Array(length).fill(0), new Float64Array(length)]],
+])('arrays %s that are too long for the scratch memory travel without it', async ([, create]) => {
+  using release = vi.spyOn(Scratch.prototype, 'release');
+  const [items, into] = create(MAX_SCRATCH_BYTES / 8 + 1);
+  items.fill(3);
+  const mapping = workers.map(items, moduleOf('(item, at) => item + at'), { into });
+  if (!((items as Float64Array).buffer instanceof SharedArrayBuffer)) items.fill(0);
+  expect((await mapping).findIndex((result, at) => result !== 3 + at)).toBe(-1);
+  expect(release).not.toHaveBeenCalled();
+});
+
+test('typed items that are too long for the scratch memory may give a list', async () => {
+  const results = await workers.map(new Float64Array(MAX_SCRATCH_BYTES / 8 + 1).fill(3), moduleOf('(n, at) => n + at'));
+  expect(results.findIndex((result, at) => result !== 3 + at)).toBe(-1);
 });
 
 test('maps that run at once do not share their memory, and a later one reuses it', async () => {

@@ -37,6 +37,12 @@ const ROUND_TRIPS: Record<string, (value: unknown) => Promise<unknown[]>> = {
   'team data, blocking': async (data) => threads.collect('echoData', { ...EACH, data }),
 };
 
+function detachedArray(): Uint8Array {
+  const bytes = new Uint8Array(8);
+  structuredClone(bytes, { transfer: [bytes.buffer] });
+  return bytes;
+}
+
 describe.for(Object.entries(ROUND_TRIPS))('%s', ([name, roundTrip]) => {
   test('generated values arrive as their structured clones', async () => {
     const arrivesEqual = fc.asyncProperty(recipes({ hasBuffers: !name.startsWith('team') }), async (recipe) => {
@@ -83,6 +89,26 @@ describe.for(Object.entries(ROUND_TRIPS))('%s', ([name, roundTrip]) => {
     expect([Error.stackTraceLimit, typeof limit]).toEqual([limit, 'number']);
   });
 
+  test('an error loses only the function in its cause or in a field', async () => {
+    const error = new Error('failed', { cause: { status: 503, retry() {} } });
+    Object.assign(error, { config: { url: '/', hooks: { before: [() => {}, 'log'] } } });
+    for (const [copy] of (await roundTrip([error])) as Error[][]) {
+      expect(copy.cause).toEqual({ status: 503 });
+      expect({ ...copy }).toEqual({ config: { url: '/', hooks: { before: [undefined, 'log'] } } });
+    }
+  });
+
+  test.for<[string, () => unknown]>([
+    ['Promise', () => Promise.resolve()],
+    ['WeakMap', () => new WeakMap()],
+    ['Function', () => async () => {}],
+    ['Symbol', () => Symbol('odd')],
+    ['a detached Uint8Array', detachedArray],
+  ])('the error for %s names it and its field', async ([found, create]) => {
+    const value = { pages: [{ id: 0 }, { id: 1, links: [create()] }] };
+    await expect(async () => roundTrip(value)).rejects.toThrow(`${found} in 'pages.1.links.0'`);
+  });
+
   test('a function is an error, also in an object that an error refers to as well', async () => {
     const options = { retry() {} };
     const value = [Object.assign(new Error('failed'), { options }), options];
@@ -107,6 +133,20 @@ describe.for(Object.entries(ROUND_TRIPS))('%s', ([name, roundTrip]) => {
       expect([levels, link.getTime()]).toEqual([20_000, 7]);
     }
   });
+});
+
+test.for([
+  ['({ pages: [{ done: Promise.resolve() }] })', "Promise in 'pages.0.done' could not be cloned: convert it"],
+  ['new Map([[1, new Set([new Proxy({}, {})])]])', "Proxy in '0.1.0' could not be cloned"],
+  ['({ get late() { return () => {}; } })', "Function in 'late' could not be cloned"],
+  ['({ body: new ReadableStream() })', "ReadableStream in 'body' could not be cloned: move it with transfer()"],
+])('the result %s is rejected with its field', async ([result, message]) => {
+  const module = `data:text/javascript,${encodeURIComponent(`export default () => ${result}`)}`;
+  await expect(workers.run(0, module)).rejects.toMatchObject({
+    name: 'DataCloneError',
+    message: expect.stringContaining(message),
+  });
+  await expect(workers.map([0], module)).rejects.toThrow(`item 0 failed: ${message}`);
 });
 
 test('generated values arrive as workerData', async () => {
