@@ -57,7 +57,7 @@ const MAX_SEARCHED = 64;
 const MAX_LOOPED_LENGTH = 40;
 /** The same goes for the words of a record. */
 const MAX_LOOPED_WORDS = 32;
-/** In an array of this length, the first element predicts the parts of the others, which ends a futile attempt early. */
+/** In an array of this length, the first element predicts the size of the others, which ends a futile attempt early. */
 const MIN_LIST_LENGTH = 16;
 const MAX_INTEGER = MAX_OPERAND >> 1;
 /** Converting a longer bigint to digits takes more than linear time. */
@@ -294,12 +294,14 @@ export class Encoder {
     const partsBefore = this.#parts;
     if (partsBefore > maxParts || length > maxBytes || !isSimpleArray(array)) return false;
     this.#addToken(ARRAY, length);
+    const start = this.#at;
     for (let i = 0; i < length; i++) {
       const element = elementAt.call(array, i);
       if (element === undefined && !Object.hasOwn(array, i)) return false;
       if (!this.#add(element, depth)) return false;
-      if (i === 0 && length >= MIN_LIST_LENGTH && partsBefore + length * (this.#parts - partsBefore) > maxParts)
-        return false;
+      if (i > 0 || length < MIN_LIST_LENGTH) continue;
+      if (partsBefore + length * (this.#parts - partsBefore) > maxParts) return false;
+      if (start + length * (this.#at - start) > maxBytes) return false;
     }
     return true;
   }

@@ -113,7 +113,7 @@ export class KeyList {
 
   constructor(keys: readonly string[]) {
     this.#keys = keys;
-    this.#hasInherited = keys.some((key) => key in Object.prototype);
+    this.#hasInherited = keys.some((key) => Object.hasOwn(Object.prototype, key));
   }
 
   createObject(source: Source): object {
