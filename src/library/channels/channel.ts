@@ -146,7 +146,10 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
     return 8 * this.#records.maxBytes;
   }
 
-  /** Send a message without waiting. Returns false if there is no room. */
+  /**
+   * Send a message without waiting. Returns false if there is no room. With several producers or consumers, it can also fail
+   * while another thread is in the middle of its call.
+   */
   trySend(message: T): boolean {
     const encoded = this.#encode(message);
     if (this.#sender.put(encoded)) return true;
@@ -156,7 +159,8 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
 
   /**
    * Receive the oldest message without waiting for one. Returns undefined if there is none. With several consumers, it waits
-   * up to 100 ms for another one to finish copying a message.
+   * up to 100 ms for another one to finish copying a message. With several producers or consumers, it can also fail while
+   * another thread is in the middle of its call.
    */
   tryReceive(): T | undefined {
     const message = this.#takeOne();
@@ -184,7 +188,7 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
 
   /**
    * Send all of `messages`, blocking while there is no room. Returns the number sent, which is smaller on a timeout. This is
-   * several times as fast as sending strings or declared objects one by one.
+   * faster than sending them one by one, most of all for strings and declared objects.
    *
    * @throws TypeError or RangeError, before anything is sent, if a message is too long or cannot be copied; Closed
    *   if the channel is closed, with the number sent before as `pushed`.

@@ -37,9 +37,9 @@ const HEADER_BYTES = 4;
 /** The ring's own header and rounding. */
 const OVERHEAD_BYTES = 14;
 const RING_BYTES = 2 ** 18;
-/** Above this, all values but numbers are posted. The rest takes one such value, the padding at the end, and two EXITs. */
+/** Above this, all values but numbers are posted. The rest takes one such value, and the padding at the end. */
 const MAX_FILL_BYTES =
-  RING_BYTES - (MAX_UNANSWERED + 4) * (OVERHEAD_BYTES + HEADER_BYTES + NUMBER_BYTES) - 2 * MAX_VALUE_BYTES;
+  RING_BYTES - (MAX_UNANSWERED + 2) * (OVERHEAD_BYTES + HEADER_BYTES + NUMBER_BYTES) - 2 * MAX_VALUE_BYTES;
 /** The pool sends no more while its unanswered values take so many bytes, which leaves room for replies of their size. */
 export const MAX_UNANSWERED_BYTES = MAX_FILL_BYTES - 2 * MAX_VALUE_BYTES;
 

@@ -34,7 +34,7 @@ import {
 } from './encoding.ts';
 import { isError } from './errors.ts';
 import { MAX_LIST_WORDS, Shape } from './key-lists.ts';
-import { isOrdinary, isPlainObject, isSimpleArray } from './parts.ts';
+import { isHandle, isOrdinary, isPlainObject, isSimpleArray } from './parts.ts';
 
 export interface EncoderRules {
   /** Of a record. It is at most MAX_OPERAND. */
@@ -351,8 +351,8 @@ export class Encoder {
   }
 }
 
-/** A subclass of a built-in class may look like any other instance. */
+/** A subclass of a built-in class may look like any other instance. The getters of a shared object have effects. */
 function isOrdinaryInstance(object: object): boolean {
   if (types.isMap(object) || types.isSet(object) || isError(object) || types.isAnyArrayBuffer(object)) return false;
-  return isOrdinary(object);
+  return !isHandle(object) && isOrdinary(object);
 }
