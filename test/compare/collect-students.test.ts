@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { type Collected, collect } from '../../src/compare/collect/collect.ts';
 import { renderCollection } from '../../src/compare/collect/page.ts';
 import { timesTable } from '../../src/compare/collect/times-table.ts';
-import { summaryNotes } from '../../src/compare/collect/words.ts';
+import { headline, summaryNotes } from '../../src/compare/collect/words.ts';
 import { SCENARIO_LAB } from '../../src/results/values/function-views.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { runOf } from './class.ts';
@@ -133,7 +133,8 @@ test('runs with different labels are never averaged, and a row says how many run
   const labelled = (runId: string, label: string | null) =>
     JSON.stringify({ ...SAMPLE, runId, machine: { ...SAMPLE.machine, label } });
   const files = [null, null, 'tuned'].map((label, at) => [`anna/${at}.json`, labelled(`${at}`, label)]);
-  const { summary } = await collectFolder(folderWith(Object.fromEntries(files)));
+  const { summary, collection } = await collectFolder(folderWith(Object.fromEntries(files)));
+  expect(headline(collection)).toBe('1 machine, 3 runs of 1 lab');
   const { heads, rows } = timesTable(summary.groups[0], summary.machines);
   expect(rows.map(({ name, values }) => [name, values[heads.indexOf('runs')]])).toEqual([
     ['anna', '2'],

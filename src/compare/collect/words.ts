@@ -7,7 +7,9 @@ import { METHOD_FACT, METHOD_NOTICE } from '../../results/format/method.ts';
 import { exactDuration } from '../../results/text/param-text.ts';
 import { BACKEND_NAMES } from '../../results/text/series-style.ts';
 import { distinctDistances } from '../../results/values/trials-at-distance.ts';
+import { sum } from '../../stats/sum.ts';
 import { labDistanceNotes, leftOutRunsNote, otherDistanceNotes } from '../common-distance.ts';
+import { hostKey } from '../machines.ts';
 import { DIFFERS_MARK } from '../speed-table.ts';
 import { SHARED_COSTS } from '../words.ts';
 import type { Chart } from './charts.ts';
@@ -21,7 +23,12 @@ const MAX_REASONS = 3;
 /** `28 machines, 31 runs of 2 labs` */
 export function headline({ machines, runs }: Collection): string {
   const labs = new Set([...machines.values()].flatMap(({ traits }) => [...traits.keys()])).size;
-  return `${counted(machines.size, 'machine')}, ${counted(runs.size, 'run')} of ${counted(labs, 'lab')}`;
+  // A student's runs without a label have a row of their own, but may be from a machine that has one.
+  const hosts = Map.groupBy(machines.values(), ({ student, machine }) => JSON.stringify([student, hostKey(machine)]));
+  const count = sum(
+    [...hosts.values()].map((rows) => rows.filter(({ machine }) => machine.label !== null).length || rows.length),
+  );
+  return `${counted(count, 'machine')}, ${counted(runs.size, 'run')} of ${counted(labs, 'lab')}`;
 }
 
 /** What is wrong with a person's files. */
