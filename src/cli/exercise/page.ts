@@ -66,7 +66,7 @@ async function run(args: Arguments): Promise<number> {
     );
   for (const { id, addresses } of omitted) {
     const advice =
-      "To hand out a file of the exercise's folder, add it to `files` in exercise.ts and use a Markdown link. An image must be a local file.";
+      "To hand out a file of the exercise's folder, add it to `files` in exercise.ts and use a Markdown link. The solution needs --own-solutions. An image must be a local file.";
     paragraph(
       output,
       `The page leaves out what the handout of ${id} refers to: ${listed(addresses)}. ${advice}`,
