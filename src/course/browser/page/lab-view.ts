@@ -89,11 +89,12 @@ function addRound(lab: PageLab, round: PageRound, place: Element): void {
     { class: 'controls' },
     `Recorded on ${lab.origin}. Ranges are confidence intervals. Another machine, or another run, gives other values.`,
   );
-  const explanation = siblingsInSection(place, 'nextElementSibling');
+  const [look, ...explanation] = siblingsInSection(place, 'nextElementSibling');
   const result = element(
     'div',
     { hidden: true, tabindex: -1 },
     origin,
+    look,
     withMarkup('', round.html),
     explanationField(lab, round),
     explanation,

@@ -44,6 +44,7 @@ interface Reference {
 interface Slot {
   readonly id: string;
   readonly heading: string;
+  readonly isFirstOfSection: boolean;
 }
 
 interface Figure {
@@ -73,7 +74,10 @@ export async function recordedFigures(markdown: string, runs: RecordedRuns, pref
   const charts: Record<string, ChartSpec> = {};
   for (const [index, reference] of references.entries()) {
     const record = reference.isSimulated ? runs.simulated : runs.real;
-    const figure = record && (await figureFor(reference, record, { id: `${prefix}-${index}`, heading }));
+    const { section, isSimulated } = reference;
+    const first = references.find((other) => other.section === section && other.isSimulated === isSimulated);
+    const slot = { id: `${prefix}-${index}`, heading, isFirstOfSection: first === reference };
+    const figure = record && (await figureFor(reference, record, slot));
     if (!figure) throw new ContractError(`${place} refers to ${reference.text}, which the recorded run lacks.`);
     if (reference.isSimulated && !references[index - 1]?.isSimulated)
       parts.push(
@@ -124,7 +128,7 @@ async function viewFigure(
   record: LabResult,
   summary: SectionSummary,
   name: string,
-  { id, heading }: Slot,
+  { id, heading, isFirstOfSection }: Slot,
 ): Promise<Figure | null> {
   const { section } = summary;
   const view = (await buildViews(record, summary)).find((built) => built.id === `${anchor(section.id)}-${name}`);
@@ -134,7 +138,8 @@ async function viewFigure(
   const shown = { ...view, id, title };
   const { chart, sentence, table, repeatsMeasurements } = view.result;
   // A report has the table of the section's cases beside each view, so a view may leave their values out.
-  const values = (table === null || !repeatsMeasurements) && valuesTable(`${heading}, ${title}`, record, summary);
+  const lacksValues = isFirstOfSection && (table === null || !repeatsMeasurements);
+  const values = lacksValues && valuesTable(`${heading}, ${title}`, record, summary);
   if (chart !== null) return { html: html`${renderView(heading, shown)}${values}`, charts: { [id]: chart } };
   return { html: html`<h3>${title}</h3><p>${sentence}</p>${renderChartOrTable(heading, shown)}${values}`, charts: {} };
 }
