@@ -10,6 +10,7 @@ export type * from './contracts/delegation.ts';
 export type * from './contracts/dispatch.ts';
 export type * from './contracts/litmus.ts';
 export type * from './contracts/locks.ts';
+export type * from './contracts/messages.ts';
 export type * from './contracts/probes.ts';
 export type * from './contracts/rings.ts';
 export type * from './contracts/scenario.ts';

@@ -2,20 +2,13 @@
 import type { i32, RingSpec, Words } from '../../src/contract.ts';
 import { type Channel, channel } from '../../src/library/index.ts';
 import algorithm from '../../src/ringbuf/spsc-bytes.ts';
+import { throughChannel } from '../messages/queues.ts';
 import { Attached } from '../ring/_attached.ts';
 import { objectFields } from './_object.ts';
 
 const channels = new Attached<Channel>();
 
 export function init(words: Words, capacitySlots: i32, consumers: i32): void {} // done by connect
-
-export function sendMessage(words: Words, message: unknown): boolean {
-  return channels.of(words).send(message);
-}
-
-export async function listenForMessages(words: Words, onMessage: (message: unknown) => boolean): Promise<void> {
-  for await (const message of channels.of(words)) if (!onMessage(message)) return;
-}
 
 export function tryPush(words: Words, self: i32, value: i32): boolean {
   return channels.of(words).trySend(value);
@@ -44,11 +37,10 @@ export function blockingPushMany(words: Words, self: i32, from: Words, at: i32, 
   channels.of(words).send(from.slice(at, at + count)); // plain: the caller's words
 }
 
-export function listen(words: Words, onItems: (items: Words) => boolean): Promise<void> {
+export async function listen(words: Words, onItems: (items: Words) => boolean): Promise<void> {
   const single = new Int32Array(1);
-  return listenForMessages(words, (message) =>
-    onItems(typeof message === 'number' ? single.fill(message) : (message as Words)),
-  );
+  for await (const message of channels.of(words))
+    if (!onItems(typeof message === 'number' ? single.fill(message) : (message as Words))) return;
 }
 
 export function flush(words: Words, self: i32): void {} // every send is published at once
@@ -81,8 +73,7 @@ export default {
   restrictions: ['its capacity and its size are in bytes'],
   sources: algorithm.sources,
   init,
-  sendMessage,
-  listenForMessages,
+  messages: throughChannel,
   tryPush,
   tryPop,
   pushMany,

@@ -15,6 +15,7 @@ import { MessageChannel, type MessagePort, receiveMessageOnPort } from 'node:wor
 import { copyWords } from '../../src/atomics/copy.ts';
 import { LINE_WORDS } from '../../src/atomics/layout.ts';
 import type { End, i32, Peer, RingSpec, Words } from '../../src/contract.ts';
+import { listenOnPorts, posted } from '../messages/posted.ts';
 
 const SENT: i32 = 0;
 const RECEIVED_SEEN: i32 = 1;
@@ -77,12 +78,8 @@ export function init(words: Words, capacitySlots: i32, consumers: i32): void {
 }
 
 export function tryPush(words: Words, self: i32, value: i32): boolean {
-  return sendMessage(words, value);
-}
-
-export function sendMessage(words: Words, message: unknown): boolean {
   if (free(words, 1) < 1) return false;
-  endsOf(words).producer!.postMessage(message);
+  endsOf(words).producer!.postMessage(value);
   words[SENT] = (words[SENT] + 1) | 0; // plain: private to the producer; `size` in another thread may see an old value
   return true;
 }
@@ -100,7 +97,7 @@ export function pushMany(words: Words, self: i32, from: Words, at: i32, count: i
     copyWords(outgoing, 0, from, at, n);
     port.postMessage(outgoing);
   }
-  words[SENT] = (words[SENT] + n) | 0; // plain: as in sendMessage
+  words[SENT] = (words[SENT] + n) | 0; // plain: as in tryPush
   return n;
 }
 
@@ -146,30 +143,11 @@ export function popMany(words: Words, self: i32, into: Words, at: i32, count: i3
 
 export function listen(words: Words, onItems: (items: Words) => boolean): Promise<void> {
   const single = new Int32Array(1);
-  return listenUntil(words, (message) => {
+  return listenOnPorts([endsOf(words).consumer!], (message) => {
     if (typeof message === 'number') single[0] = message;
     const items = typeof message === 'number' ? single : (message as Int32Array);
     Atomics.store(words, RECEIVED, (words[RECEIVED] + items.length) | 0); // [relaxed] as in popMany
-    return !onItems(items);
-  });
-}
-
-export function listenForMessages(words: Words, onMessage: (message: unknown) => boolean): Promise<void> {
-  return listenUntil(words, (message) => {
-    Atomics.store(words, RECEIVED, (words[RECEIVED] + 1) | 0); // [relaxed] as in popMany
-    return !onMessage(message);
-  });
-}
-
-function listenUntil(words: Words, isLast: (message: unknown) => boolean): Promise<void> {
-  const port = endsOf(words).consumer!;
-  return new Promise((resolve) => {
-    const onMessage = (message: unknown): void => {
-      if (!isLast(message)) return;
-      port.off('message', onMessage);
-      resolve();
-    };
-    port.on('message', onMessage);
+    return onItems(items);
   });
 }
 
@@ -221,8 +199,7 @@ export default {
   pushMany,
   popMany,
   listen,
-  sendMessage,
-  listenForMessages,
+  messages: posted,
   flush,
   size,
 } satisfies RingSpec;

@@ -23,6 +23,8 @@ interface LabRun {
   /** A file of scenarios, which takes the place of the lab's name on the command line. */
   readonly file?: string;
   readonly section: string;
+  /** For `--param`, if the section has several cases of a subject. */
+  readonly param?: string;
   /** Two, or the lab would not slice its trials. */
   readonly subjects: readonly string[];
   readonly backend: Backend;
@@ -35,7 +37,7 @@ const MUTEXES = ['adaptive', 'futex'];
 const registry = await discover();
 const RUNS: readonly LabRun[] = [
   withPrograms('ringbuf', 'one-at-a-time', RINGS, ['ring', 'post-message']),
-  withPrograms('ringbuf', 'event-loop', RINGS, ['ring-for-await', 'message-listener']),
+  { ...withPrograms('ringbuf', 'integers', RINGS, ['ring-for-await', 'message-listener']), param: 'batch=1' },
   withBareLoops('ringbuf', 'one-at-a-time', 'ring', ['spsc-adaptive', 'spsc-cached'], 'wasm'),
   withPrograms('locks', 'choosing', ['mutex()', 'futex'], ['mutex']),
   withBareLoops('locks', 'contended', 'lock', MUTEXES, 'wasm'),
@@ -148,11 +150,17 @@ async function compareTimes(runs: readonly LabRun[], seed: number, installation:
   const cpus = pinnedCpus(2);
   process.stdout.write(`Seed ${seed}. Time per operation in ${ROUNDS} rounds, about a minute per program.\n`);
   const rows = [['', 'lab', 'plain', 'lab / plain (95 % CI)']];
-  for (const { lab: labName, file = labName, section, subjects, backend, programs } of runs) {
+  for (const { lab: labName, file = labName, section, param, subjects, backend, programs } of runs) {
     const flags = `--section ${section} --backend ${backend} --pin ${cpus.length > 0 ? 'cores' : 'none'} --budget 5`;
     const rounds: Times[] = [];
     for (let round = 0; round < ROUNDS; round++) {
-      const words = [file, ...flags.split(' '), '--seed', String((seed + round) % 2 ** 31)];
+      const words = [
+        file,
+        ...flags.split(' '),
+        ...(param ? ['--param', param] : []),
+        '--seed',
+        String((seed + round) % 2 ** 31),
+      ];
       rounds.push(await alternate({ words, subjects, threads: 2, programs, cpus }, installation));
     }
     for (const [at, { name }] of programs.entries()) {

@@ -4,7 +4,7 @@
  * (no coordinated omission). Its latency ends when the consumer has finished its work on it, and includes up to two clock
  * reads. The producer polls the clock, so only the consumer's CPU time is reported. JavaScript only.
  *
- * A subject that can wait by itself does so. On the others, the consumer spins or parks, and nothing flushes them.
+ * A subject that can wait by itself does so: `ring()` blocks, or with `parks` is read in the event loop. On the others, the consumer spins or parks, and nothing flushes them.
  */
 
 import * as subject from '#subject';
@@ -38,7 +38,6 @@ import { popSome, pushSome } from './_transfer.ts';
 import messages from './messages.ts';
 
 const { blockingPush, blockingPop, blockingPushMany, blockingPopMany, listen }: Partial<RingSpec> = subject;
-const listens = listen !== undefined && blockingPop === undefined;
 
 const ITEMS_PER_SECOND: i32 = PARAM;
 const BURST_ITEMS: i32 = PARAM + 1;
@@ -88,7 +87,7 @@ function warmUp(ring: Words, control: Words, mine: Words, self: i32, load: typeo
   const startNs = nowNs();
   while ((nowNs() - startNs) >>> 0 < load.durationNs) {
     offer(ring, control, mine, self, load.itemsPerSecond, (WARM_UP.roundItems * 1e9) / load.itemsPerSecond);
-    if (!listens) send(ring, control, mine, self, AGAIN, mine[MESSAGE_BYTES] >> 2); // plain: own words
+    if (!listens(mine)) send(ring, control, mine, self, AGAIN, mine[MESSAGE_BYTES] >> 2); // plain: own words
   }
 }
 
@@ -113,6 +112,10 @@ function offer(ring: Words, control: Words, mine: Words, self: i32, itemsPerSeco
     mine[ITEMS]++; // published by the worker's add to FINISHED, like SUM
     mine[SUM] += stamp;
   }
+}
+
+function listens(mine: Words): boolean {
+  return listen !== undefined && (blockingPop === undefined || mine[PARKS] !== 0); // plain: own words
 }
 
 function isFirstTrial(control: Words): boolean {
@@ -146,7 +149,7 @@ export async function consume(ring: Words, control: Words, mine: Words, self: i3
   const steps = stepsFor(mine[WORK_NS]); // plain: own words
   const reader = new Reader(mine, isFirstTrial(control) ? Math.min(steps, WARM_UP.maxSteps) : steps);
   Atomics.store(control, PRODUCING, 1); // [relaxed] pairs with awaitConsumer's load
-  if (listens) await listen(ring, (items) => reader.read(items, 0, items.length));
+  if (listens(mine)) await listen?.(ring, (items) => reader.read(items, 0, items.length));
   else while (!reader.hasEnded) receiveAll(ring, control, mine, self, reader);
   reader.report();
 }
@@ -267,7 +270,12 @@ export default {
     burstItems: { default: 1, what: 'items that are due at the same time', word: BURST_ITEMS, min: 1 },
     workNs: { ...messages.params.workNs, what: 'the consumer’s work per item', word: WORK_NS },
     messageBytes: { ...messages.params.messageBytes, word: MESSAGE_BYTES, max: 4 * SCRATCH_WORDS },
-    parks: { default: 0, what: '1: the consumer of a raw ring parks at once; 0: it spins', word: PARKS, max: 1 },
+    parks: {
+      default: 0,
+      what: '1: the consumer of a raw ring parks at once, and that of ring() uses for await; 0: they spin, or block',
+      word: PARKS,
+      max: 1,
+    },
   },
   roles: () => ['produce', 'consume'],
   studied: ['consume'],
@@ -279,6 +287,8 @@ export default {
       return 'bursts must be at most 10 ms apart: lower burstItems, or raise itemsPerSecond';
     if (capacitySlots * workNs > MAX_DRAIN_NS)
       return 'a full ring must hold at most 1 s of work: lower the capacity or workNs';
+    if (ring.blockingPop && params.parks !== 0 && params.messageBytes > 4)
+      return 'for await would take a message one integer at a time';
     return messages.refuses(ring, params);
   },
   sizeWords: messages.sizeWords,

@@ -54,7 +54,7 @@ export const PLACEMENT_TABLE: TableSpec = {
     { name: 'items one by one', section: THROUGHPUT, quantity: RATE },
     { name: 'request and response', section: ROUND_TRIP },
   ],
-  isInReportOnly: (found) => !isRequested(found) && pinnedCases(found, CACHED).length > 1,
+  isInReportOnly: (found) => !isRequested(found),
 };
 
 export const GAIN_BY_DISTANCE: QuestionSpec = {

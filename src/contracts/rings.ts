@@ -1,4 +1,5 @@
 /** Bounded queues. */
+import type { MessageWay } from './messages.ts';
 import type { i32, SubjectSpec, Words } from './subject.ts';
 
 /**
@@ -70,10 +71,8 @@ export interface RingSpec extends SubjectSpec {
   blockingPopMany?(words: Words, self: i32, into: Words, at: i32, count: i32): i32;
   /** Present on a message port and on `ring()`. Passes the items to `onItems` in the event loop, until it returns false. */
   listen?(words: Words, onItems: (items: Words) => boolean): Promise<void>;
-  /** Present, with the next, on a message port and on `channel()`. Sends any value. False: it is full, and cannot block. */
-  sendMessage?(words: Words, message: unknown): boolean;
-  /** As `listen`, for the values of `sendMessage`. */
-  listenForMessages?(words: Words, onMessage: (message: unknown) => boolean): Promise<void>;
+  /** Present on a message port, `channel()` and `ring()`: how it carries a program's messages. */
+  readonly messages?: MessageWay;
 }
 
 /**

@@ -1,7 +1,7 @@
 /** How subjects are driven, and what a trial returns. */
 import type { AnySubject } from './any-subject.ts';
 import type { GradedOutcome } from './litmus.ts';
-import type { End, i32, Words } from './subject.ts';
+import type { End, i32, PeerConnection, Words } from './subject.ts';
 
 /** Parameters of a cell, next to subject, scenario and backend. Names include units: `capacitySlots`, `batch`. */
 export type Params = Readonly<Record<string, number>>;
@@ -79,6 +79,12 @@ export interface ScenarioSpec<S extends AnySubject = AnySubject> {
   readonly studied?: readonly string[];
   /** What each rank does with instance `instance`. */
   ends?(params: Params, instance: number): readonly End[];
+  /**
+   * With `attach`, it replaces the functions of the subject's `peer`, for a loop that decides what the subject carries.
+   * It runs on the main thread, and returns what each rank receives.
+   */
+  connect?(subject: S, params: Params): readonly PeerConnection[];
+  attach?(subject: S, connection: unknown): Promise<void>;
   /** `self` of each rank: its number within its role. */
   selves(params: Params): readonly number[];
   /** Why this subject or these parameters cannot be measured, or `null`. */
@@ -113,6 +119,8 @@ export interface ScenarioSpec<S extends AnySubject = AnySubject> {
   readonly isOpenLoop?: true;
   /** The roles end after DURATION_US instead of at STOP, so the main thread sleeps through the whole trial. */
   readonly endsItself?: true;
+  /** Trials of a run with this loop last so long, if the preset's are shorter and the budget allows it. */
+  readonly preferredTrialMs?: number;
   /** Scales the shortest warm-up, where V8 goes on compiling after the speed looks steady, or the roles warm themselves up. */
   readonly warmupFactor?: number;
   /** Long operations do not reduce the warm-up below so many trials, unless it reaches its maximum time. */

@@ -42,8 +42,6 @@ export const blockingPop: NonNullable<RingSpec['blockingPop']> = unbound;
 export const blockingPushMany: NonNullable<RingSpec['blockingPushMany']> = unbound;
 export const blockingPopMany: NonNullable<RingSpec['blockingPopMany']> = unbound;
 export const listen: NonNullable<RingSpec['listen']> = unbound;
-export const sendMessage: NonNullable<RingSpec['sendMessage']> = unbound;
-export const listenForMessages: NonNullable<RingSpec['listenForMessages']> = unbound;
 
 export const maxMessageBytes: RecordRingSpec['maxMessageBytes'] = unbound;
 export const claim: RecordRingSpec['claim'] = unbound;

@@ -11,7 +11,8 @@ export async function objectsOf(...kinds: readonly Kind[]): Promise<NonNullable<
   return { subjects: subjects.sort((a, b) => (a.spec.name < b.spec.name ? -1 : 1)), scenarios: [] };
 }
 
-/** `channel()` as a ring. `objectsOf` leaves it out, as its callers expect rings of integers. */
-export function channelSubject(): Promise<FoundSubject> {
-  return subjectAt(join(PROJECT, 'bench/objects/_channel.ts'));
+/** The ways to pass messages that are no rings of integers, which `objectsOf` and `discover` leave out. */
+export function messageSubjects(): Promise<FoundSubject[]> {
+  const files = ['objects/_channel.ts', 'objects/_channel-type.ts', 'peers/_post-message-transfer.ts'];
+  return Promise.all(files.map((file) => subjectAt(join(PROJECT, 'bench', file))));
 }

@@ -2,6 +2,7 @@
  * The module may change globals, leave timers behind or never return. */
 
 import { parentPort, workerData } from 'node:worker_threads';
+import type { MessageShape } from '../contract.ts';
 import { STDERR, writeOutputDirectly } from '../library/threads/output.ts';
 import { sharedRanges } from '../machine/memory/shared-ranges.ts';
 import { adapterIn } from './adapter.ts';
@@ -9,6 +10,7 @@ import { asyncMethods } from './async-methods.ts';
 import { capturedMemory } from './captured-memory.ts';
 import { withPlace } from './error-place.ts';
 import { load } from './load.ts';
+import { messageIn } from './message-export.ts';
 import { openerFor, withOpenedObjects } from './opener.ts';
 import { type Scenario, scenariosIn } from './scenario.ts';
 import { type Host, type Inspected, inspectExports, type ScenarioShape } from './shape.ts';
@@ -32,7 +34,15 @@ const inspected = await load(prepared)
   .catch((error): Inspected => ({ complaints: [withPlace(error, `It throws ${thrownText(error)}`)] }));
 port.postMessage({ inspected });
 
-async function inspect(exports: unknown): Promise<Inspected | string[] | { sharesState: boolean }> {
+async function inspect(
+  exports: unknown,
+): Promise<Inspected | string[] | { sharesState: boolean } | { message?: MessageShape }> {
+  if (probe === 'message') {
+    const message = messageIn(exports);
+    const isOnlyMessage = message !== undefined && !('open' in adapterIn(exports)) && scenariosIn(exports).size === 0;
+    // Only this needs the library.
+    return isOnlyMessage ? (await import('./message-sample.ts')).inspectMessage(message) : {};
+  }
   if (probe === 'async-methods') return asyncMethods(await withOpenedObjects(adapterIn(exports), prepared), shape);
   if (probe === 'two-instances')
     return { sharesState: await sharesState(await withOpenedObjects(adapterIn(exports), prepared), shape) };

@@ -3,6 +3,7 @@
 import { realpathSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import type { MessageShape } from '../contract.ts';
 import { MAX_TEXT_BYTES } from '../io/limits.ts';
 import { moduleUrl, PROJECT } from '../io/paths.mjs';
 import { requireSize } from '../io/user-file.ts';
@@ -11,7 +12,7 @@ import { type AdapterKind, GUIDE, type MethodName, type Shape } from './adapter.
 import { CHECKER_LIMITS } from './checker-limits.ts';
 import { conditionFlags } from './conditions.ts';
 import { buildErrors, type Prepared, prepare } from './prepare.ts';
-import type { Heading, Inspected, ScenarioShape } from './shape.ts';
+import type { Heading, Inspected, ScenarioShape, Unrelated } from './shape.ts';
 import { startThread } from './start-thread.ts';
 import { thrownText } from './thrown.ts';
 
@@ -46,7 +47,14 @@ export interface FoundScenarios extends Found {
   readonly heading?: Heading;
 }
 
+export interface FoundMessage extends Found {
+  readonly shape: MessageShape;
+}
+
+export const MESSAGE_GUIDE = 'docs/guide/messages.md';
+
 const EXTENSION = /\.[cm]?[jt]sx?$/;
+const USUAL_HELP = `Examples are in ${join(PROJECT, GUIDE)}. For an algorithm in the kernel dialect, use --also.`;
 const TIMEOUT_MS = 20_000;
 const REAL_WORKER = new URL('./inspect-worker.ts', import.meta.url);
 const SIMULATING_WORKER = new URL('../check/js/exports-worker.ts', import.meta.url);
@@ -109,20 +117,33 @@ export function refuseNearMiss(found: FoundModule): void {
  */
 export async function findRunnable(
   given: string,
-  ifUnrelated?: (exportsFunction: boolean) => string,
+  ifUnrelated?: (unrelated: Unrelated) => string,
 ): Promise<FoundAdapter | FoundScenarios> {
   const file = await findFile(given);
   // A file for another benchmark tool would run all its benchmarks while it loads.
-  if (ifUnrelated && !mayExport(file.prepared)) throw new ContractError(ifUnrelated(false));
+  if (ifUnrelated && !mayExport(file.prepared)) throw new ContractError(ifUnrelated({}));
   const found = { ...file, ...(await inspect<Inspected>({ prepared: file.prepared })) };
-  if ('complaints' in found && found.unrelated && ifUnrelated)
-    throw new ContractError(ifUnrelated(found.unrelated.exportsFunction));
+  if ('complaints' in found && found.unrelated && ifUnrelated) throw new ContractError(ifUnrelated(found.unrelated));
   // Such a file may also throw outside its tool, or take too long to load.
   if ('complaints' in found && ifUnrelated && !mayBeRunnable(file.prepared))
-    throw new ContractError(`${ifUnrelated(false)}\nLoading the file has failed too: ${found.complaints.join(' ')}`);
+    throw new ContractError(`${ifUnrelated({})}\nLoading the file has failed too: ${found.complaints.join(' ')}`);
   if ('complaints' in found) throw refusal(found.path, found.complaints);
   if ('shape' in found && found.shape.notShared) throw refusal(found.path, [found.shape.notShared]);
   return found;
+}
+
+/** Returns nothing unless the file exports `message`, and is neither an adapter nor a file of scenarios. @throws ContractError */
+export async function findMessage(given: string): Promise<FoundMessage | undefined> {
+  const file = await findFile(given);
+  if (!mayExport(file.prepared)) return undefined;
+  const found = await inspect<{ message?: MessageShape }>({ prepared: file.prepared, probe: 'message' });
+  if ('complaints' in found)
+    throw refusal(
+      file.path,
+      found.complaints,
+      `Examples are in ${join(PROJECT, MESSAGE_GUIDE)} and, for adapters, in ${GUIDE}.`,
+    );
+  return found.message && { ...file, shape: found.message };
 }
 
 /** An adapter that real threads can share. @throws ContractError */
@@ -147,17 +168,16 @@ export async function allowsTwoInstances({ prepared, shape }: FoundAdapter): Pro
 
 type Complaints = Extract<Inspected, { readonly complaints: unknown }>;
 
-export function refusal(path: string, complaints: readonly string[]): ContractError {
+export function refusal(path: string, complaints: readonly string[], help: string = USUAL_HELP): ContractError {
   const lines = [`${path} cannot be used:`, ...complaints.map((complaint) => `- ${complaint}`)];
-  const help = `Examples are in ${join(PROJECT, GUIDE)}. For an algorithm in the kernel dialect, use --also.`;
   return new ContractError([...lines, help].join('\n'));
 }
 
 interface Request {
   readonly prepared: Prepared;
   readonly shape?: Shape;
-  /** What to find out by calling an adapter of that shape. */
-  readonly probe?: 'async-methods' | 'two-instances';
+  /** What to find out by calling an adapter of that shape, or the export `message`. */
+  readonly probe?: 'async-methods' | 'two-instances' | 'message';
 }
 
 async function inspect<Result>(workerData: Request, url = REAL_WORKER): Promise<Result | Complaints> {

@@ -14,6 +14,7 @@ import {
   type Shape,
 } from './adapter.ts';
 import { ignoredHooksOf } from './foreign-hooks.ts';
+import { messageIn } from './message-export.ts';
 import {
   countsItems,
   isMainScenario,
@@ -60,13 +61,18 @@ export interface Heading {
   readonly question?: string | undefined;
 }
 
+/** What a file exports that has no part of an adapter. */
+export interface Unrelated {
+  readonly exportsFunction?: boolean;
+  readonly exportsMessage?: boolean;
+}
+
 export type Inspected =
   | { readonly shape: Shape }
   | { readonly scenarios: readonly ScenarioShape[]; readonly heading?: Heading }
   | {
       readonly complaints: readonly string[];
-      /** It has no part of an adapter. */
-      readonly unrelated?: { readonly exportsFunction: boolean };
+      readonly unrelated?: Unrelated;
     };
 
 /** What differs between a real thread and a simulated one. */
@@ -184,7 +190,8 @@ function inspectAdapter(adapter: Adapter, exports: unknown, host: Host): Inspect
     complaints.push('It needs a function open(shared), which returns the object that a thread calls.');
   if (typeof adapter.create !== 'function') {
     const exportsFunction = [exports, adapter].flatMap(ownEntries).some(([, value]) => typeof value === 'function');
-    return { complaints, ...(kind === undefined && adapter.open === undefined && { unrelated: { exportsFunction } }) };
+    const unrelated = { exportsFunction, exportsMessage: typeof messageIn(exports) === 'function' };
+    return { complaints, ...(kind === undefined && adapter.open === undefined && { unrelated }) };
   }
 
   const call = <T>(name: string, body: () => T): T | undefined => {

@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import { knownName } from '../../src/cli/terminal/arguments.ts';
 import { discover } from '../../src/kernel/registry.ts';
-import { channelSubject, objectsOf } from '../../src/lab/objects.ts';
+import { messageSubjects, objectsOf } from '../../src/lab/objects.ts';
 import { isObject } from '../../src/lab/subject-predicates.ts';
 import { trialsOf } from './scenario-trials.ts';
 
@@ -18,8 +18,6 @@ test.for([
   ['ring(spsc-adaptive)', 'blocking', {}],
   ['ring(spsc-batched)', 'blocking', {}],
   ['ring(mpsc-vyukov)', 'blocking', { producers: 2 }],
-  ['channel()', 'payloads', {}],
-  ['channel()', 'payloads', { payloadBytes: 1024 }],
   ['channel()', 'throughput', {}],
   ['mutex()', 'contended', {}],
   ['mutex()', 'protected-data', {}],
@@ -33,7 +31,7 @@ test.for([
   ['counter(fetch-add)', 'add', {}],
 ] as const)('%s works in the scenario %s', async ([name, scenarioName, params]) => {
   const kinds = registry.scenarios.filter(({ spec }) => spec.name === scenarioName).map(({ spec }) => spec.kind);
-  const subject = [...subjects, await channelSubject()].find(
+  const subject = [...subjects, ...(await messageSubjects())].find(
     ({ spec }) => spec.name === name && kinds.includes(spec.kind),
   )!;
   const scenario = registry.scenario(subject.spec.kind, scenarioName);

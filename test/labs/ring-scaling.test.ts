@@ -83,14 +83,13 @@ test.for<[string, InventedMachine, number]>([
   expect(inventedScreen('ringbuf', machine, () => 100).record.cells.length).toBeLessThanOrEqual(maxCases);
 });
 
-test('the JavaScript table has the round trip, and keeps the condition of the fastest ring', () => {
-  const { tables, text } = run({ shape: {} }, ['one-at-a-time', 'event-loop', 'batching', 'round-trip'], (_, cell) =>
+test('the table of integers has the round trip', () => {
+  const { tables } = run({ shape: {} }, ['one-at-a-time', 'batching', 'round-trip'], (_, cell) =>
     cell.scenario.spec.name === 'ping-pong' ? 300 : 20,
   );
   const { heads, rows } = tables[1];
   const timed = rows.filter(({ values }) => values[heads.indexOf('round trip')] === '300 ns');
   expect(timed.map(({ name }) => name)).toEqual(['ring()', 'ringbuf.js', 'postMessage']);
-  expect(text).toContain('ring(spsc-adaptive) needs flush()');
 });
 
 test.for([

@@ -8,7 +8,7 @@ import { renderTable } from '../../src/report/terminal/table.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { findingText } from '../../src/results/text/finding-text.ts';
 import { summarize } from '../../src/results/values/summary.ts';
-import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';
+import { plannedFor } from '../lab/invented-experiments.ts';
 import { invent, recordOf, subjects } from './invented-runs.ts';
 import { takeawaysOf } from './outcomes.ts';
 
@@ -37,7 +37,7 @@ test('the page has the headline’s table, then the ladder of rings, and calls p
     'spsc-cached',
     'spsc-adaptive',
   ]);
-  expect(programs).toEqual(['ring()', 'ring(spsc-adaptive)', 'ringbuf.js', 'postMessage']);
+  expect(programs).toEqual(['ring()', 'ringbuf.js', 'postMessage']);
   expect(tables[1]).toContain('padded indices');
   expect(page.slice(page.indexOf('<main'), page.indexOf('id="method"'))).not.toMatch(/post-message(?!\.ts)/);
   expect(singles.headline).toContain('25x as fast as postMessage');
@@ -55,22 +55,13 @@ test('the column of batches names their size, and has the default capacity', () 
   expect(cell?.params).toMatchObject({ batch: 256, capacitySlots: 1024 });
 });
 
-test.for([
-  ['200', 'Byte arrays'],
-  ['0', 'Small objects'],
-  ['0,200', 'Small objects (as 0 bytes) and byte arrays'],
-])('with payloadBytes=%s, the table is about %s', async ([sizes, title]) => {
-  const planned = await plannedFor(['ringbuf', '--section', 'objects', '--param', `payloadBytes=${sizes}`]);
-  expect(concludedFrom(planned, () => 1000).overview.tables[0].onScreen?.title).toContain(title);
-});
-
 test('at a fixed load, channel() waits in an event loop', async () => {
   const { plan } = await plannedFor(['ringbuf', '--subjects', 'channel', '--param', 'itemsPerSecond=10k']);
   expect(plan.cells.map(({ label }) => label)).toContain('channel(), event loop');
 });
 
 test('a loss against postMessage is stated with its factor', () => {
-  const record = runOf(['objects'], ({ subject }) => SINGLE_NS[subject.spec.name] ?? 2000);
+  const record = runOf(['log-records'], ({ subject }) => SINGLE_NS[subject.spec.name] ?? 2000);
   expect(sentencesOf(record)).toContain('postMessage is 2.0x as fast as channel()');
 });
 

@@ -30,10 +30,8 @@ describe('the ring lab', () => {
     expect(record.headline).toMatch(/^In WebAssembly, padding and caching.* 4\.0x as fast/);
   });
 
-  test('shows the placements only if they differ', () => {
-    const hasPlacements = (ns: number) =>
-      screenWith(50, ns).tables.some((table) => table.sections?.includes('distance'));
-    expect([100, 300].map(hasPlacements)).toEqual([false, true]);
+  test('leaves the placements of two CPUs to a longer run, even if they differ', () => {
+    expect(screenWith(50, 300).record.sections.map(({ id }) => id)).not.toContain('distance');
   });
 });
 

@@ -15,7 +15,7 @@ function textOf(lab: string, timing: Timing): string {
 
 test.for([
   ['locks', 'ticket', 'ticket is far slower than the unfair spinlock tas: 20 k/s against 10 M/s.'],
-  ['ringbuf', 'post-message', 'ring() is far faster than postMessage: 10 M/s against 20 k/s'],
+  ['ringbuf', 'post-message', 'channel() is far faster than postMessage: 10 M/s against 20 k/s'],
   ['counters', 'fetch-add', 'striped is far faster than fetch-add: 10 M/s against 20 k/s'],
   ['structures', 'map-futex', 'far faster than map-futex: 10 M/s against 20 k/s'],
 ])('%s gives a ratio of 500 as two values', ([lab, slow, sentence]) => {

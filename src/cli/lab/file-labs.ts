@@ -6,12 +6,21 @@ import { discover } from '../../kernel/registry.ts';
 import { withOwn } from '../../lab/plan/own-registry.ts';
 import type { LabSpec } from '../../lab/spec.ts';
 import { adapterLab } from '../../lab/user-labs/adapter-lab.ts';
+import { messageFile } from '../../lab/user-labs/message-file.ts';
 import { scenarioRows, withDistinctNames } from '../../lab/user-labs/row-names.ts';
 import { ignoredKeys } from '../../lab/user-labs/row-warnings.ts';
 import { declaredValues, scenarioLab } from '../../lab/user-labs/scenario-lab.ts';
 import { COUNTERPARTS } from '../../lab/user-labs/subjects.ts';
 import type { MeasuredKind, Shape } from '../../user-modules/adapter.ts';
-import { type FoundAdapter, type FoundScenarios, findRunnable, isModulePath } from '../../user-modules/inspect.ts';
+import {
+  type FoundAdapter,
+  type FoundScenarios,
+  findMessage,
+  findRunnable,
+  isModulePath,
+  MESSAGE_GUIDE,
+} from '../../user-modules/inspect.ts';
+import type { Unrelated } from '../../user-modules/shape.ts';
 import { type Arguments, nameList } from '../terminal/arguments.ts';
 import { fromCaller } from '../terminal/caller-folder.ts';
 import { UsageError } from '../terminal/failure.ts';
@@ -30,8 +39,21 @@ const LABS: Readonly<Record<MeasuredKind, string>> = {
 };
 
 /** @throws UsageError, ContractError */
-export async function labOfAdapters(lab: LabSpec, words: readonly string[], args: Arguments): Promise<LabSpec> {
-  const adapters = (await findFiles(words, args)).map((file, at) => {
+export async function labOfFiles(lab: LabSpec, words: readonly string[], args: Arguments): Promise<LabSpec> {
+  requireFiles(words, args);
+  const messages = lab.forMessage ? await Promise.all(words.map((word) => findMessage(fromCaller(word)))) : [];
+  const at = messages.findIndex(Boolean);
+  const message = messages[at];
+  if (message === undefined || lab.forMessage === undefined) return labOfAdapters(lab, words, args);
+  if (words.length > 1)
+    throw new UsageError(`${words[at]} exports a message, which is measured by itself. Name only that file.`);
+  const file = messageFile(message, withOwn(lab, await discover()).subjects);
+  const names = file.ways.map(({ spec }) => spec.name);
+  return lab.forMessage({ ...file, named: namedSubjects(args, names) });
+}
+
+async function labOfAdapters(lab: LabSpec, words: readonly string[], args: Arguments): Promise<LabSpec> {
+  const adapters = (await findFiles(words, lab.forMessage ? noMessage : notRunnable)).map((file, at) => {
     if ('shape' in file && isMeasured(file.shape) && LABS[file.shape.kind] === lab.name)
       return { ...file, shape: file.shape };
     throw wrongLab(words[at], file);
@@ -44,7 +66,8 @@ export async function labOfAdapters(lab: LabSpec, words: readonly string[], args
 
 /** @throws UsageError, ContractError */
 export async function labOfScenarios(args: Arguments): Promise<LabSpec> {
-  const files = (await findFiles(args.words, args)).map((file, at) => {
+  requireFiles(args.words, args);
+  const files = (await findFiles(args.words, notRunnable)).map((file, at) => {
     const word = args.words[at];
     if ('shape' in file) throw wrongLab(word, file);
     if (file.scenarios.some(({ threads }) => threads > 0)) return { ...file, typed: word };
@@ -64,7 +87,7 @@ export async function labOfScenarios(args: Arguments): Promise<LabSpec> {
   return { ...lab, earlyWarnings: ignoredKeys(named === null ? all : chosen) };
 }
 
-async function findFiles(words: readonly string[], args: Arguments): Promise<(FoundAdapter | FoundScenarios)[]> {
+function requireFiles(words: readonly string[], args: Arguments): void {
   const extra = words.find((word) => !isModulePath(word));
   if (extra !== undefined)
     throw new UsageError(`Expected flags after the lab, found '${extra}': see ${commandLine('lab', '--help')}.`);
@@ -73,14 +96,31 @@ async function findFiles(words: readonly string[], args: Arguments): Promise<(Fo
     throw new UsageError(
       `Your files are measured in JavaScript and on this machine. Leave --${flag ?? 'backend'} out, or see ${GUIDE}.`,
     );
+}
 
-  const files = await Promise.all(words.map((word) => findRunnable(fromCaller(word), notRunnable(word))));
+/** @param ifUnrelated - words the error for a file that is neither. */
+async function findFiles(
+  words: readonly string[],
+  ifUnrelated: typeof notRunnable,
+): Promise<(FoundAdapter | FoundScenarios)[]> {
+  const files = await Promise.all(words.map((word) => findRunnable(fromCaller(word), ifUnrelated(word))));
   const repeated = files.findIndex(({ path }, at) => files.slice(0, at).some((earlier) => earlier.path === path));
   if (repeated >= 0) throw new UsageError(`${words[repeated]} is named twice. To compare a file with itself, copy it.`);
   return withDistinctNames(files);
 }
 
-function notRunnable(word: string): (exportsFunction: boolean) => string {
+function noMessage(word: string): () => string {
+  return () =>
+    [
+      `${word} exports neither a message nor an adapter of a queue. Export a function that returns your i-th message:`,
+      '',
+      "  export const message = (i) => ({ id: i, level: 'info' });",
+      '',
+      `See ${MESSAGE_GUIDE}, or for adapters ${GUIDE}.`,
+    ].join('\n');
+}
+
+function notRunnable(word: string): (unrelated: Unrelated) => string {
   const lines = [
     `${word} exports neither a scenario nor an adapter. Export each benchmark in this form, without the calls of any other benchmark tool:`,
     '',
@@ -91,8 +131,12 @@ function notRunnable(word: string): (exportsFunction: boolean) => string {
     `See ${GUIDE}.`,
   ].join('\n');
   const command = commandLine('lab:function', shellWord(word));
-  return (exportsFunction) =>
-    exportsFunction ? `${lines} To find out whether an exported function gains from threads, run ${command}.` : lines;
+  return ({ exportsFunction, exportsMessage }) => {
+    if (exportsMessage) return `${word} exports a message: run ${commandLine('lab:ringbuf', shellWord(word))}.`;
+    return exportsFunction
+      ? `${lines} To find out whether an exported function gains from threads, run ${command}.`
+      : lines;
+  };
 }
 
 function namedSubjects(args: Arguments, known: readonly string[]): string[] | null {

@@ -33,7 +33,7 @@ export async function labFor(args: Arguments): Promise<CalledLab> {
   if (name === FUNCTION_LAB.name)
     throw new UsageError(`This lab's flags follow its name: ${commandLine('lab:function', './work.js --quick')}`);
   const named = await findLab(name);
-  const lab = files.length === 0 ? named : await (await fileLabs()).labOfAdapters(named, files, args);
+  const lab = files.length === 0 ? named : await (await fileLabs()).labOfFiles(named, files, args);
   return { lab, script: `lab:${named.name}`, files };
 }
 

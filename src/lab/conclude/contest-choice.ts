@@ -40,7 +40,8 @@ export function contestChoice(
   const rest = wins.length === winners.length ? ', and the rest had no clear winner' : '';
   const extent = ` It is the best choice in ${wins.length} of the ${contests.length} workloads${rest}.`;
   const table = grids.findIndex((grid) => entriesOf(grid).some(({ row }) => row.cell.id === cell.id));
-  const sentence = wins.length < contests.length ? recommendation + extent : recommendation;
+  const advice = wins.length < contests.length ? recommendation + extent : recommendation;
+  const sentence = [advice, spec?.carries?.(subject)].filter(Boolean).join(' ');
   return { sentence, cell: cell.id, code, ...(table >= 0 && { table }) };
 }
 

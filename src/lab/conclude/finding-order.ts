@@ -43,18 +43,21 @@ export function findingsOfTables(found: Findings, lab: LabSpec, experiment: Expe
     const onScreen = narrowedFinding(found, grids);
     return { onScreen, others: [], contests: onScreen.map(({ figure }) => figure), hasFailures: false };
   }
-  return { ...orderDeclared(declared), contests: [], hasFailures: false };
+  return { ...orderDeclared(declared, lab.overview?.maxScreenFindings?.(found)), contests: [], hasFailures: false };
 }
 
 /**
  * The screen has the first clear differences, then open differences and equal values. The lab's first finding keeps its
  * place if it is any of these. If none is, the screen has the first, whose sentence says so.
  */
-export function orderDeclared(declared: readonly Weighed[]): OrderedFindings {
+export function orderDeclared(
+  declared: readonly Weighed[],
+  maxOnScreen: number = MAX_SCREEN_FINDINGS,
+): OrderedFindings {
   const { difference = [], equal = [], open = [], none = [] } = Object.groupBy(declared, ({ result }) => result);
   const notable = [...difference, ...open, ...equal];
   const firstChoices = [...new Set([...declared.slice(0, 1), ...notable])].filter((own) => notable.includes(own));
-  const chosen = notable.length === 0 ? none.slice(0, 1) : firstChoices.slice(0, MAX_SCREEN_FINDINGS);
+  const chosen = notable.length === 0 ? none.slice(0, 1) : firstChoices.slice(0, maxOnScreen);
   const ranked = [...notable, ...none];
   return {
     onScreen: ranked.filter((own) => chosen.includes(own)).map(({ finding }) => finding),

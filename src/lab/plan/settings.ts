@@ -73,7 +73,10 @@ export type Timed = readonly {
   readonly megabytes?: number;
   readonly scenario?: {
     readonly path: string;
-    readonly spec?: Pick<ScenarioSpec, 'params' | 'refuses' | 'warmupFactor' | 'minWarmupTrials' | 'warmupParams'>;
+    readonly spec?: Pick<
+      ScenarioSpec,
+      'params' | 'refuses' | 'warmupFactor' | 'minWarmupTrials' | 'warmupParams' | 'preferredTrialMs'
+    >;
     readonly driver?: Pick<Driver, 'expectedMs'>;
   };
 }[];

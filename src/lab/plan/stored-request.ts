@@ -3,7 +3,7 @@ import type { Params } from '../../contract.ts';
 import type { Registry } from '../../kernel/registry.ts';
 import { parseList } from '../../machine/parse-list.ts';
 import type { Cpu, Topology } from '../../machine/types.ts';
-import type { LabResult, StoredRequest } from '../../results/format/schema.ts';
+import type { Cell, LabResult, StoredRequest } from '../../results/format/schema.ts';
 import { hashOf } from '../measure/config-hash.ts';
 import type { LabSpec, SectionSpec } from '../spec.ts';
 import { type Workload, withWorkload } from '../workload/workload-lab.ts';
@@ -61,16 +61,37 @@ export function planAgain(declared: LabSpec, registry: Registry, record: LabResu
   return planRun(withMeasuredSections(lab, record), registry, topology, choice);
 }
 
-/** A section that the run has measured may have moved to a longer preset since. */
-function withMeasuredSections(lab: LabSpec, { sections }: LabResult): LabSpec {
-  const measured = new Set(sections.map(({ id }) => id));
-  const inAnyPreset = { effort: 'quick', simulatedEffort: 'quick' } as const;
-  const due = (own: SectionSpec): SectionSpec => ({
-    ...own,
-    ...inAnyPreset,
-    withCurve: { ...own.withCurve, effort: 'quick' },
-  });
-  return { ...lab, sections: lab.sections.map((own) => (measured.has(own.id) ? due(own) : own)) };
+function withMeasuredSections(lab: LabSpec, { sections, cells }: LabResult): LabSpec {
+  const byId = new Map(cells.map((cell) => [cell.id, cell]));
+  const measured = new Map(sections.map(({ id, cells: ids }) => [id, ids.flatMap((own) => byId.get(own) ?? [])]));
+  const withCases = (own: SectionSpec): SectionSpec => {
+    const cases = measured.get(own.id);
+    return cases ? withMeasuredCases(own, cases) : own;
+  };
+  return { ...lab, sections: lab.sections.map(withCases) };
+}
+
+/** The section, an algorithm or a point of the sweep may have moved to a longer preset since the run. */
+function withMeasuredCases(section: SectionSpec, cases: readonly Cell[]): SectionSpec {
+  const { subjects, sweep = () => [{}] } = section;
+  const bySubject = Map.groupBy(cases, ({ subject }) => subject);
+  const isAt = ({ params }: Cell, set: Params): boolean => Object.keys(set).every((name) => params[name] === set[name]);
+  return {
+    ...section,
+    effort: 'quick',
+    simulatedEffort: 'quick',
+    withCurve: { ...section.withCurve, effort: 'quick' },
+    subjects(subject, backend) {
+      const wasMeasured = bySubject.get(subject.name)?.some((cell) => cell.backend === (backend ?? cell.backend));
+      return wasMeasured ? subjects(subject, backend) !== false : subjects(subject, backend);
+    },
+    sweep(context, subject) {
+      const usual = sweep(context, subject);
+      const moved = bySubject.get(subject.name)?.filter((cell) => !usual.some((set) => isAt(cell, set))) ?? [];
+      const longer = moved.length > 0 ? sweep({ ...context, effort: 'thorough' }, subject) : [];
+      return [...usual, ...longer.filter((set) => moved.some((cell) => isAt(cell, set)))];
+    },
+  };
 }
 
 export function topologyOf({ machine: { topology, cpu, allowed }, request }: LabResult): Topology {

@@ -146,7 +146,7 @@ function mayMissEvents({ files }: Prepared): boolean {
   return files.values().some(({ source }) => /\bonce\s*[(:]|\bBroadcastChannel\b/.test(source));
 }
 
-function hashOf({ files }: Prepared): string {
+export function hashOf({ files }: Prepared): string {
   const sources = [...files.values()].map(({ source }) => source).sort();
   return `sha256:${createHash('sha256').update(sources.join('\0')).digest('hex')}`;
 }

@@ -1,7 +1,9 @@
 /** Third-party baselines and calls under their own spelling. Flags, case ids and result files have the name on the left. */
 const SPELLINGS: ReadonlyMap<string, string> = new Map([
+  ['channel(type)', 'channel({ type })'],
   ['counter(threads)', 'counter({ threads })'],
   ['post-message', 'postMessage'],
+  ['post-message-transfer', 'postMessage with transfer'],
   ['ringbuf-js', 'ringbuf.js'],
 ]);
 

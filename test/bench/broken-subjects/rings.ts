@@ -2,7 +2,6 @@
 import type { Params, Words } from '../../../src/contract.ts';
 import { PRODUCING } from '../../../src/lab/harness/protocol.ts';
 import {
-  type Call,
   corrupted,
   type Example,
   type Fault,
@@ -20,7 +19,6 @@ import {
 function ring(delivery: 'once' | 'all' = 'once') {
   const items: number[] = [];
   const heads = [0, 0];
-  const messages: unknown[] = [];
 
   function pushMany(_ring: Words, _self: number, from: Words, at: number, count: number): number {
     items.push(...from.subarray(at, at + count));
@@ -55,8 +53,6 @@ function ring(delivery: 'once' | 'all' = 'once') {
     listen(_ring: Words, receive: (received: Words) => boolean) {
       while (receive(Int32Array.of(pop())));
     },
-    sendMessage: (_ring: Words, message: unknown) => messages.push(structuredClone(message)) > 0,
-    listenForMessages: (_ring: Words, receive: (message: unknown) => boolean) => messages.every(receive),
   };
 }
 
@@ -112,25 +108,6 @@ function echoingRing(_params: Params, current: () => Thread) {
   };
 }
 
-// biome-ignore lint/suspicious/noExplicitAny: an object or a byte array, depending on the parameters
-function wrongMessage(name: string, when: (params: Params) => boolean, change: (message: any) => unknown): Fault {
-  const run = ({ proceed, args: [words, message] }: Call): unknown => proceed(words, change(message));
-  return { name, method: 'sendMessage', isError: true, when, run };
-}
-
-const isObject = ({ payloadBytes }: Params): boolean => payloadBytes === 0;
-const isBytes = ({ payloadBytes }: Params): boolean => payloadBytes > 0;
-
-const WRONG_MESSAGES = [
-  wrongMessage('loses a field', isObject, (job) => ({ ...job, tags: ['image'] })),
-  wrongMessage('adds a byte', isBytes, (bytes) => Uint8Array.of(...bytes, bytes[0])),
-  ...[-1, 1].flatMap((delta) => [
-    wrongMessage(`changes the id (${delta})`, isObject, (job) => ({ ...job, id: job.id + delta })),
-    wrongMessage(`tears the first byte (${delta})`, isBytes, (bytes) => bytes.with(0, bytes[0] + delta)),
-    wrongMessage(`tears the last byte (${delta})`, isBytes, (bytes) => bytes.with(-1, bytes[0] + delta)),
-  ]),
-];
-
 const RINGS: Example[] = [
   { ...RING, file: 'ring/throughput', smallest: { capacitySlots: 2, pauses: 1 }, faults: wrongItems('tryPush') },
   {
@@ -166,21 +143,12 @@ const RINGS: Example[] = [
       ...wrongItem('blockingPush', 1, { when: ({ producers }) => producers === 1 }),
     ],
   },
-  { ...RING, file: 'ring/event-loop', smallest: { capacitySlots: 2 }, faults: wrongItems('blockingPush') },
   {
     ...RING,
     file: 'adapters/ring-async',
     smallest: { capacitySlots: 2 },
     verified: WITH_SUMS,
     faults: wrongItems('blockingPush'),
-  },
-  {
-    ...RING,
-    file: 'ring/payloads',
-    smallest: { capacitySlots: 2, payloadBytes: 0 },
-    variants: [{ payloadBytes: 1 }, { payloadBytes: 3 }],
-    stopAfterCalls: 20,
-    faults: [skipped('sendMessage', true), ...WRONG_MESSAGES],
   },
   {
     ...RING,

@@ -20,7 +20,7 @@ const { running, subject } = vi.hoisted(() => {
   const running = { trial: undefined as unknown as Trial };
   const names = `lock unlock readLock readUnlock writeLock writeUnlock arriveAndWait add read readInto writeFrom push pop
     pushBottom popBottom steal get put remove execute serve tryPush tryPop pushMany popMany flush blockingPush blockingPop
-    blockingPushMany blockingPopMany listen sendMessage listenForMessages claim commit peek lengthBytes release passTurn
+    blockingPushMany blockingPopMany listen claim commit peek lengthBytes release passTurn
     advance awaitCount whenCount start take request settled calibrate callNested walk apply access finals work`;
   const forward =
     (name: string) =>

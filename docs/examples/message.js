@@ -1,0 +1,1 @@
+export const message = (i) => ({ time: Date.now(), request: { url: `/orders/${i}` }, userId: i % 3 ? i : undefined });

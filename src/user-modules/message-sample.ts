@@ -1,0 +1,136 @@
+/** Calls a user's `message` function, and finds out which ways can carry what it returns. */
+import { isDeepStrictEqual, types } from 'node:util';
+import { serialize } from 'node:v8';
+import type { MessageShape } from '../contract.ts';
+import { ownValue } from '../io/own-data.ts';
+import { channel } from '../library/index.ts';
+import { describe } from '../library/queues/fields.ts';
+import { sum } from '../stats/sum.ts';
+import { withPlace } from './error-place.ts';
+import { commonBuffers } from './message-buffers.ts';
+import type { MessageFunction } from './message-export.ts';
+import { declaredTypes } from './message-types.ts';
+import { thrownText } from './thrown.ts';
+
+/** More messages are inspected than sent, because a function that draws random numbers gives each producer other ones. */
+const INSPECTED = { maxCount: 10_000, maxBytes: 2 ** 26, maxMs: 1000 };
+const MAX_SENT = 1000;
+/** Messages of one size need no large sample, and a small one stays in the cache, as a new message would be. */
+const OF_ONE_SIZE = { maxBytes: 2 ** 20, minCount: 4 };
+const MAX_MESSAGE_BYTES = 2 ** 24;
+/** A message may take an eighth of a channel. Twice that allows for one that is longer than all of the sample. */
+const CHANNEL_BYTES = { min: 2 ** 20, perMessageByte: 16, max: 2 ** 30 };
+
+class Complaint extends Error {}
+
+interface Sampled {
+  readonly original: unknown;
+  readonly clone: unknown;
+  readonly bytes: number;
+}
+
+export function inspectMessage(message: unknown): { readonly message: MessageShape } | { complaints: string[] } {
+  if (typeof message !== 'function')
+    return {
+      complaints: [`Expected message to be a function such as (i) => ({ id: i }), found ${describe(message)}.`],
+    };
+  try {
+    return { message: sampleShape(message as MessageFunction) };
+  } catch (error) {
+    if (error instanceof Complaint) return { complaints: [error.message] };
+    throw error;
+  }
+}
+
+export function sampleShape(message: MessageFunction): MessageShape {
+  const sample = takeSample(message);
+  const sizes = sample.map(({ bytes }) => bytes);
+  const meanBytes = Math.ceil(sum(sizes) / sample.length);
+  const maxBytes = Math.max(...sizes);
+  const hasOneSize = maxBytes <= 1.1 * meanBytes;
+  const cachedCount = Math.max(OF_ONE_SIZE.minCount, Math.floor(OF_ONE_SIZE.maxBytes / meanBytes));
+  const { channelBytes, obstacle } = tryChannel(sample, maxBytes);
+  const declared = declaredTypes(sample.map(({ clone }) => clone));
+  const { whyNoTransfer, ...buffers } = commonBuffers(sample.map(({ original }) => original));
+  return {
+    count: Math.min(MAX_SENT, sample.length, hasOneSize ? cachedCount : MAX_SENT),
+    meanBytes,
+    channelBytes,
+    ...declared,
+    ...buffers,
+    obstacles: {
+      ...(obstacle && { channel: obstacle }),
+      ...declared.obstacles,
+      ...(whyNoTransfer && { transfer: whyNoTransfer }),
+    },
+  };
+}
+
+function takeSample(message: MessageFunction): Sampled[] {
+  const sample: Sampled[] = [];
+  const endMs = performance.now() + INSPECTED.maxMs;
+  let totalBytes = 0;
+  while (sample.length < INSPECTED.maxCount && totalBytes < INSPECTED.maxBytes && performance.now() < endMs) {
+    const sampled = sampleAt(message, sample.length);
+    sample.push(sampled);
+    totalBytes += sampled.bytes;
+  }
+  return sample;
+}
+
+function sampleAt(message: MessageFunction, index: number): Sampled {
+  const call = `message(${index})`;
+  let original: unknown;
+  try {
+    original = message(index);
+  } catch (error) {
+    throw new Complaint(withPlace(error, `${call} throws ${thrownText(error)}`));
+  }
+  if (original === undefined)
+    throw new Complaint(`${call} returns undefined. To return an object, put it in parentheses: (i) => ({ id: i }).`);
+  if (types.isPromise(original)) throw new Complaint(`${call} returns a promise: make it synchronous.`);
+  let clone: unknown;
+  try {
+    clone = structuredClone(original);
+  } catch (error) {
+    throw new Complaint(`What ${call} returns cannot be copied to another thread: ${(error as Error).message}`);
+  }
+  const bytes = bytesOf(clone);
+  if (bytes > MAX_MESSAGE_BYTES)
+    throw new Complaint(`${call} returns ${bytes} bytes, and the limit is ${MAX_MESSAGE_BYTES / 2 ** 20} MiB.`);
+  return { original, clone, bytes };
+}
+
+function bytesOf(clone: unknown): number {
+  if (ArrayBuffer.isView(clone)) return Math.max(1, clone.byteLength);
+  try {
+    return serialize(clone).length;
+  } catch {
+    return 1; // it has a value that threads share instead of copying it, such as a SharedArrayBuffer or a Blob
+  }
+}
+
+/** Sends each message through a channel in this thread, because only the channel knows how long its record is. */
+function tryChannel(sample: readonly Sampled[], maxBytes: number): { channelBytes: number; obstacle?: string } {
+  const wantedBytes = 2 ** Math.ceil(Math.log2(CHANNEL_BYTES.perMessageByte * maxBytes));
+  let channelBytes = Math.max(CHANNEL_BYTES.min, wantedBytes);
+  let queue = channel({ capacity: channelBytes });
+  for (let at = 0; at < sample.length; ) {
+    const { original } = sample[at];
+    try {
+      queue.send(original);
+      if (!isDeepStrictEqual(structuredClone(queue.receive()), structuredClone(original)))
+        return { channelBytes, obstacle: `message(${at}) would not arrive as postMessage delivers it` };
+      at++;
+    } catch (error) {
+      if (ownValue(error, 'code') !== 'ERR_CROSSCORE_MESSAGE_TOO_LONG' || channelBytes === CHANNEL_BYTES.max)
+        return {
+          channelBytes,
+          obstacle: `message(${at}) has a value that only postMessage can pass, such as shared memory`,
+        };
+      channelBytes *= 2;
+      queue = channel({ capacity: channelBytes });
+    }
+  }
+  return { channelBytes };
+}

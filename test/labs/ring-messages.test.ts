@@ -1,0 +1,183 @@
+/** What the ring lab says about a program's messages, for invented times. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, test } from 'vitest';
+import ringbuf from '../../labs/ringbuf/lab.ts';
+import { readRun } from '../../src/cli/lab/gallery.ts';
+import { conclude } from '../../src/lab/conclude/conclude.ts';
+import type { PlannedCell } from '../../src/lab/plan/plan.ts';
+import { channel, ring } from '../../src/library/index.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
+import { concludedFrom, plannedFor, sentences } from '../lab/invented-experiments.ts';
+import { withFigures } from './invented-runs.ts';
+
+const TWO_CPUS = { coresPerL3: 2 };
+
+describe('the default run', async () => {
+  const planned = await plannedFor(['ringbuf'], TWO_CPUS, ['--pin', 'cores']);
+  const USUAL_NS: Record<string, number> = { 'ring()': 100, 'channel(type)': 200, 'channel()': 500 };
+  const runWith = (exceptions: Record<string, number> = {}): LabResult =>
+    concludedFrom(planned, (name, { scenario, params: { batch = 1 } }) => {
+      const ns = exceptions[`${scenario.spec.name} ${name} ${batch}`] ?? USUAL_NS[name] ?? 2000;
+      return batch > 1 ? ns / 10 : ns;
+    });
+  const usual = runWith();
+  const advisedFor = ({ overview }: LabResult) => overview.choice!.sentence.split(/postMessage is as good/);
+
+  test('has a value wherever a way can carry the message', () => {
+    const { heads, rows, isInReportOnly } = usual.overview.tables[1];
+    expect(isInReportOnly).toBeUndefined();
+    expect(heads).toEqual(['integer', '5 numbers', 'log record', '64 KiB']);
+    const filled = rows.map(({ cells }) => cells.map((id) => (id ? 'x' : '-')).join(''));
+    expect(filled).toEqual(['xxxx', 'xxxx', '-x--', 'xx-x', 'xxx-', 'xxx-', '-x--', 'xx--']);
+    expect(usual.overview.tables[0].onScreen?.title).toContain('32-bit integers');
+  });
+
+  test('compares single log records with single ones, however fast the batches are', () => {
+    expect(sentences(usual).join()).toMatch(/log records, channel\(\) is 4\.0x as fast as postMessage/);
+    expect(sentences(runWith({ 'log-records channel() 1': 6000 })).join()).toMatch(/log records.* 3\.0x as long/);
+  });
+
+  test('advises the fastest way for each message, and says where postMessage is as good', () => {
+    expect(advisedFor(usual)).toEqual([
+      expect.stringMatching(
+        /channel\(\) for objects.* ring\(\) for 32-bit integers.* ring\({ type }\) for records.*buffers/,
+      ),
+    ]);
+    const [uses, ties] = advisedFor(
+      runWith({
+        'small-records channel(type) 1': 50,
+        'buffers post-message-transfer 1': 90,
+        'integers post-message 50': 100,
+      }),
+    );
+    expect(uses).toMatch(/channel\({ type }\) for records/);
+    expect(uses).not.toContain('buffers');
+    expect(ties).toMatch(/for buffers.* batches of 32-bit integers\.$/);
+  });
+
+  test.for(['log-records', 'integers', 'small-records', 'buffers'])('prints code that sends %s', async (section) => {
+    const narrowed = await plannedFor(['ringbuf', '--section', section], TWO_CPUS);
+    const { code } = concludedFrom(narrowed, (name) => USUAL_NS[name] ?? 2000).overview.choice!;
+    const [, name, call] = /^import { (\w+) } from 'crosscore';\n(.*)$/.exec(code)!;
+    expect(new Function(name, `return ${call}`)(name === 'ring' ? ring : channel)).toBe(true);
+  });
+
+  test('says of every row at a fixed load how its consumer waits', async () => {
+    const thorough = await plannedFor(['ringbuf'], TWO_CPUS, ['--pin', 'cores', '--thorough']);
+    const labels = thorough.plan.cells.filter(({ scenario }) => scenario.spec.isOpenLoop).map(({ label }) => label);
+    expect(labels).toEqual(expect.arrayContaining(['ring(), blocks its thread', 'ring(), event loop']));
+    expect(labels.filter((label) => !/blocks its thread|event loop|spins|parks/.test(label!))).toEqual([]);
+  });
+});
+
+test('a run from before the table of messages gets today’s advice, and keeps its findings about retired sections', async () => {
+  const { record } = await readRun('reports/gallery/zen5-kvm-2c/ringbuf.json.gz');
+  expect(record.hasStoredText).toBeUndefined();
+  expect(record.overview.choice?.onScreen).toMatch(/integers.*channel\(\)/);
+  expect(record.overview.findings.map(({ section }) => section)).toEqual(
+    expect.arrayContaining([...ringbuf.retiredSections]),
+  );
+});
+
+describe('a user’s message', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'message-'));
+  afterAll(() => rmSync(folder, { recursive: true }));
+  let files = 0;
+  function fileWith(source: string, extension = 'mjs'): string {
+    const path = join(folder, `message-${files++}.${extension}`);
+    writeFileSync(path, source);
+    return path;
+  }
+  const nested = fileWith('export const message = (i) => ({ id: i, request: { url: "/" + i } });');
+  const plan = (file: string, ...flags: string[]) => plannedFor(['ringbuf', file, ...flags], TWO_CPUS);
+  const keyOf = ({ subject, params }: { subject: string; params: PlannedCell['params'] }): string =>
+    `${subject} ${params.batchNs > 0 || params.batch > 1 ? 'batches' : 'single'}`;
+
+  /** @param costs - the sender's and the receiver's CPU time, or nothing for a way that delivers half of the load. */
+  async function atRate(costs: Record<string, [number, number] | undefined>, ...flags: string[]): Promise<LabResult> {
+    const planned = await plan(nested, '--param', 'itemsPerSecond=50k', ...flags);
+    const record = concludedFrom(planned, (subject, { params }) => {
+      const cost = costs[keyOf({ subject, params })];
+      const ns = cost ? 20_000 : 40_000;
+      return { ns, shares: [0, 1], busy: () => (cost?.[1] ?? ns) / ns };
+    });
+    const measured = withFigures(record, (cell) => ({ senderCpuNs: costs[keyOf(cell)]?.[0] ?? 1 }));
+    return { ...measured, ...conclude(planned.lab, measured, []) };
+  }
+
+  test('is sent in every way that carries it, and the table says why others cannot', async () => {
+    const record = concludedFrom(
+      await plan(nested),
+      (subject, { params }) => (subject === 'channel()' ? 1000 : 3000) / params.batch,
+    );
+    const [{ rows, onScreen }] = record.overview.tables;
+    expect(rows.map(({ name }) => name)).toEqual(['postMessage', 'channel()', 'postMessage', 'channel()']);
+    expect(onScreen?.notes.join()).toMatch(/channel\({ type }\).*`request` is an object/);
+    expect(record.headline.match(/channel\(\) is 3\.0x as fast as postMessage/g)).toHaveLength(2);
+    expect(record.overview.choice?.code).toMatch(/channel\(\).*sendMany.*batches\(\)/s);
+  });
+
+  test('at a fixed rate, the way with the least CPU time of both threads wins', async () => {
+    const { overview, headline } = await atRate({
+      'post-message single': [2000, 6000],
+      'channel() single': [3000, 1000],
+      'post-message batches': [500, 2500],
+      'channel() batches': [1000, 1000],
+    });
+    expect(overview.tables[0].rows.map(({ values }) => values.slice(0, 3).join())).toEqual([
+      '2.0 µs,6.0 µs,8.0 µs',
+      '3.0 µs,1.0 µs,4.0 µs',
+      '500 ns,2.5 µs,3.0 µs',
+      '1.0 µs,1.0 µs,2.0 µs',
+    ]);
+    expect(headline).toMatch(/2\.0x as high with postMessage.* 1\.5x as high with postMessage/);
+    expect(overview.choice?.cell).toMatch(/channel\(\).*batchNs/);
+    expect(overview.choice?.code).toContain('setTimeout(flush, 1)');
+    expect(overview.choice?.alternative?.sentence).toContain('channel()');
+  });
+
+  test('a way that falls behind is not advised, and of two that tie, the simpler is', async () => {
+    const { overview } = await atRate({ 'post-message single': [2000, 2000], 'channel() single': [2000, 1950] });
+    expect(overview.choice?.cell).toMatch(/post-message/);
+    expect(overview.choice?.cell).not.toContain('batchNs');
+    expect(overview.tables[0].rows.at(-1)?.values.slice(3)).toEqual(['saturated', 'saturated']);
+  });
+
+  test('if no way keeps up, none is advised', async () => {
+    const { overview, headline } = await atRate({});
+    expect(overview.choice).toBeUndefined();
+    expect(headline).toContain('No way keeps up');
+  });
+
+  test('a batch of one message is not measured', async () => {
+    const { plan: slow } = await plan(nested, '--param', 'itemsPerSecond=500');
+    expect(slow.cells.map(({ params }) => params.batchNs)).toEqual([0, 0]);
+  });
+
+  test.for([
+    ['TypeScript', 'export const message = (i: number): number => i;', 'ts'],
+    ['CommonJS', 'module.exports = { message: (i) => i };', 'cjs'],
+  ])('may be written in %s', async ([, source, extension]) => {
+    expect((await plan(fileWith(source, extension))).plan.cells.map(({ subject }) => subject.spec.name)).toContain(
+      'ring()',
+    );
+  });
+
+  test.for([
+    ['export const message = { id: 1 };', /to be a function/],
+    ['export const message = (i) => { id: i };', /message\(0\) returns undefined/],
+    ['export const message = async (i) => i;', /promise/],
+    ['export const message = (i) => ({ done: i === 7 ? () => {} : null });', /message\(7\).*cannot be copied/],
+    ['export const message = (i) => i.a.b;', /message\(0\) throws TypeError.*:1\)/],
+    ['export default (i) => i;', /export const message/],
+  ] as const)('%s is refused', async ([source, reason]) => {
+    await expect(plan(fileWith(source))).rejects.toThrow(reason);
+  });
+
+  test('leads to the ring lab from any other', async () => {
+    await expect(plannedFor(['locks', nested])).rejects.toThrow(/exports a message.*ringbuf/);
+    await expect(plan(nested, fileWith('export const message = (i) => i;'))).rejects.toThrow(/by itself/);
+  });
+});
