@@ -53,7 +53,9 @@ export function adviceOnMessages(found: Findings): Choice | undefined {
   const setting = chosen.length > 0 ? `With ${listed(chosen)}, ` : '';
   const sentences = [
     ...(uses.length > 0 ? [`${setting}${setting ? 'use' : 'Use'} ${joined(uses)}.`] : []),
-    ...(ties.length > 0 ? [`${uses.length > 0 ? '' : setting}postMessage is as good ${joined(ties)}.`] : []),
+    ties.length > 0
+      ? `${uses.length > 0 ? '' : setting}postMessage is as good ${joined(ties)}.`
+      : 'postMessage is slower throughout.',
   ];
   const { message, best, posted, isPostedAsGood } = won.at(0) ?? contests[0];
   const advised = isPostedAsGood ? posted : best;

@@ -17,7 +17,7 @@ import { renderCompiled } from './compiled.ts';
 import { readDeclarations } from './declarations.ts';
 import { compareDistances, renderDistanceAccuracy } from './distance-accuracy.ts';
 import { jsonSchemas } from './json-schemas.ts';
-import { renderRingExcerpt, renderScreen } from './lab-screen.ts';
+import { renderMessageScreen, renderRingExcerpt, renderRingScreen } from './lab-screen.ts';
 import { lessonFiles } from './lessons/lessons.ts';
 import { renderLockCosts, renderLockCostsExcerpt } from './lock-costs.ts';
 import { lockCurvePicture } from './lock-curve.ts';
@@ -49,7 +49,6 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
   const titles = new Map([...labs.values()].map(({ name, title }) => [name, title]));
   const manifest = await read('package.json');
   const pictures = trafficPictures(gallery);
-  const screen = await renderScreen(headline.record);
   return Promise.all([
     whole('docs/catalogue.md', renderCatalogue(subjects)),
     withBlocks('docs/results.md', {
@@ -61,7 +60,8 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
       costs: await renderLockCostsExcerpt(),
       machines: await renderMachineComparison(),
     }),
-    withBlocks('docs/guide/measuring.md', { screen }),
+    withBlocks('docs/guide/measuring.md', { screen: await renderRingScreen() }),
+    withBlocks('docs/guide/messages.md', { screen: await renderMessageScreen() }),
     withBlocks('docs/reference/simulated.md', {
       errors: renderModelErrors(),
       distances: renderDistanceAccuracy(await compareDistances(registry)),

@@ -1,6 +1,7 @@
 /** The screen of a gallery run, as the lab prints it, for the README and the manual. */
 
-import { printResult, screenOf } from '../../src/cli/lab/print.ts';
+import { GALLERY, readRun } from '../../src/cli/lab/gallery.ts';
+import { printResult, type Screen, screenOf } from '../../src/cli/lab/print.ts';
 import type { Output } from '../../src/cli/terminal/output.ts';
 import { wrapWidth } from '../../src/io/text-width.ts';
 import { discover } from '../../src/kernel/registry.ts';
@@ -22,11 +23,28 @@ const README_RINGS: readonly string[] = [
   'spsc-adaptive',
 ];
 
+/** The reference machine's runs are older than the table of messages. */
+const MANUAL_RUNS = `${GALLERY}/epyc-kvm-2c/manual`;
+
+export async function renderRingScreen(): Promise<string> {
+  return renderScreen((await readRun(`${MANUAL_RUNS}/ringbuf.json.gz`)).record);
+}
+
+/** A lab that is made from a user's file cannot be planned again, so this has the words of the run. */
+export async function renderMessageScreen(): Promise<string> {
+  const { record } = await readRun(`${MANUAL_RUNS}/own-message.json.gz`);
+  return printed(record, { isWhole: false, tables: record.overview.tables });
+}
+
 export async function renderScreen(record: LabResult): Promise<string> {
   const [lab, registry] = await Promise.all([findLab(record.lab.name), discover()]);
+  return printed(record, screenOf(lab, record, { verbose: false, registry }));
+}
+
+function printed(record: LabResult, screen: Screen): string {
   const lines: string[] = [];
   const output = { ...OPTIONS, isTerminal: true, line: (text = '') => lines.push(text) };
-  printResult(output as unknown as Output, record, screenOf(lab, record, { verbose: false, registry }), {});
+  printResult(output as unknown as Output, record, screen, {});
   return ['```text', ...lines, '```'].join('\n');
 }
 
