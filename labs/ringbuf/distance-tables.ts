@@ -42,7 +42,7 @@ export const DISTANCE_TABLE: TableSpec = {
     { ...CACHED, name: 'speedup', than: TEXTBOOK },
     { ...CACHED_ROUND_TRIP, name: 'round trip' },
   ],
-  meaning: 'The round trip is that of one item through two padded and cached rings.',
+  reportNote: () => 'The round trip is that of one item through two padded and cached rings.',
 };
 
 export const PLACEMENT_TABLE: TableSpec = {

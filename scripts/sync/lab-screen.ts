@@ -36,7 +36,7 @@ export async function renderMessageScreen(): Promise<string> {
   return printed(record, { isWhole: false, tables: record.overview.tables });
 }
 
-export async function renderScreen(record: LabResult): Promise<string> {
+async function renderScreen(record: LabResult): Promise<string> {
   const [lab, registry] = await Promise.all([findLab(record.lab.name), discover()]);
   return printed(record, screenOf(lab, record, { verbose: false, registry }));
 }

@@ -21,7 +21,7 @@ const WAYS = {
   channel: 'bench/objects/_channel.ts',
   declared: 'bench/objects/_channel-type.ts',
   ring: 'bench/objects/ring.ts',
-  odd: 'te./odd-port.ts',
+  odd: 'test/bench/odd-port.ts',
 };
 type Way = keyof typeof WAYS;
 const AT_RATE = { itemsPerSecond: 10_000, burstItems: 1, batchNs: 0, producers: 1 };

@@ -21,7 +21,7 @@ const byDistance =
   };
 
 test.for([
-  ['two CPUs', { 'same L3': '40 M/s', unpinned: '10 M/s' }],
+  ['two CPUs', {}],
   ['two L3 caches', { 'SMT siblings': '40 M/s', 'same L3': '40 M/s', 'another L3': '13 M/s' }],
   ['a hybrid laptop', { 'same L3': '40 M/s', 'P-core and E-core': '20 M/s' }],
   ['a Mac', {}],
@@ -40,7 +40,7 @@ test.for([
 });
 
 test('pinning is a finding only where it clearly helps, and a tie supports no advice', () => {
-  const machine = { shape: {}, sections: laterSections };
+  const machine = { shape: {}, sections: laterSections, addsThorough: true };
   expect(inventedScreen('ringbuf', machine, byDistance(4)).text).toContain(
     'Pinning the threads (same L3) makes a ring 4.0x as fast',
   );
@@ -51,10 +51,18 @@ test('pinning is a finding only where it clearly helps, and a tie supports no ad
 });
 
 test('a pair that could not be pinned has no row, and no advice rests on it', () => {
-  const { tables, text } = inventedScreen('ringbuf', { shape: {}, sections }, byDistance(4), (record) => ({
-    ...record,
-    cells: record.cells.map((cell) => ({ ...cell, placement: { ...cell.placement, pinned: false, verified: false } })),
-  }));
+  const { tables, text } = inventedScreen(
+    'ringbuf',
+    { shape: {}, sections, addsThorough: true },
+    byDistance(4),
+    (record) => ({
+      ...record,
+      cells: record.cells.map((cell) => ({
+        ...cell,
+        placement: { ...cell.placement, pinned: false, verified: false },
+      })),
+    }),
+  );
   expect(tables.map(({ title }) => title)).not.toContain('ring() by placement');
   expect(text).not.toMatch(/as fast as unpinned/);
 });

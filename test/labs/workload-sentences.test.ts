@@ -62,7 +62,9 @@ test('three producers get both lock-free rings as objects, and the default’s c
   const lines: string[] = [];
   const output = { columns: 80, colour: false, line: (text = '') => void lines.push(text) } as unknown as Output;
   printResult(output, record, screenOf(await findLab('ringbuf'), record, { verbose: false, registry }), {});
-  expect(lines.join('\n')).toMatch(/use ring\(mpmc-vyukov\) in your own program\.\n.*\n.*producers: 3.*mpmc-vyukov/m);
+  expect(lines.join('\n')).toMatch(
+    /use ring\(mpmc-vyukov\) in your own program\..*32-bit\sintegers.*producers: 3.*mpmc-vyukov/s,
+  );
 });
 
 describe('barriers', () => {
