@@ -6,6 +6,7 @@ import { createCanvas, loadImage } from '@napi-rs/canvas';
 import { parse } from 'csv-parse/sync';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { readRun } from '../../src/cli/lab/gallery.ts';
 import { writeWhole } from '../../src/io/write.ts';
 import { writeReport } from '../../src/report/page/write-report.ts';
 import { inventedScreen, MACHINES } from '../labs/invented-screens.ts';
@@ -53,26 +54,33 @@ describeInBrowser('the figures of a report', ({ folder, visit }) => {
     const { record, address } = await reportOf('locks', 'two L3 caches');
     const { messages } = await visit(address, WINDOW, async (page) => {
       expect(await hasColour(await saved(page, 'PNG'))).toBe(true);
-      // The picture has two pixels for each of the screen's, so a chart with fewer would be blurred.
-      const pixelRatio = await page
-        .locator('canvas')
-        .first()
-        .evaluate((canvas: HTMLCanvasElement) => canvas.width / canvas.clientWidth);
-      expect(pixelRatio).toBeCloseTo(2, 1);
-
       const [{ rows, columns }] = record.overview.tables;
       const values = rows.flatMap(({ figures }) => figures.filter((_, at) => columns[at].threads));
       const lines: Record<string, string>[] = parse(await saved(page, 'CSV'), { bom: true, columns: true });
-      expect(lines.map((line) => Number(line['M/s'])).sort()).toEqual(values.map((value) => value?.estimate).sort());
+      expect(lines.map((line) => Number(line.value)).sort()).toEqual(values.map((value) => value?.estimate).sort());
     });
     expect(messages).toEqual([]);
   });
 
-  test('on a phone, a table is saved as a picture with its bars', async () => {
-    const { address } = await reportOf('ringbuf', 'two CPUs');
-    await visit(address, { viewport: { width: 400, height: 800 } }, async (page) => {
-      expect(await hasColour(await saved(page, 'PNG'))).toBe(true);
+  test('a saved chart is the same on a dark, scrolled phone as in a wide window', async () => {
+    const { address } = await reportOf('locks', 'two L3 caches');
+    const pictures: Buffer[] = [];
+    for (const options of [WINDOW, { viewport: { width: 400, height: 300 }, colorScheme: 'dark' as const }])
+      await visit(address, options, async (page) => void pictures.push(await saved(page, 'PNG')));
+    expect(pictures[0].equals(pictures[1])).toBe(true);
+  });
+
+  test('a table is saved only as CSV, and a diagram as an SVG file that says that it is simulated', async () => {
+    const path = join(folder(), 'recorded.json');
+    writeWhole(path, '{}');
+    const { record } = await readRun('reports/gallery/zen5-kvm-2c/locks.json.gz');
+    const { messages } = await visit(pathToFileURL(await writeReport(path, record)).href, WINDOW, async (page) => {
+      expect(await page.locator('figure').first().locator('.save button').allTextContents()).toEqual(['Save CSV']);
+      const svg = (await saved(page, 'SVG')).toString();
+      expect(svg).toMatch(/^<svg xmlns.*class="lane".*This figure is simulated/s);
+      expect(svg).not.toContain('foreignObject');
     });
+    expect(messages).toEqual([]);
   });
 
   test('on a phone, a wide table says that it scrolls, and keeps its first column', async () => {

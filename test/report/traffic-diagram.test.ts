@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { renderTraffic } from '../../src/report/traffic/block.ts';
+import { chartEntries } from '../../src/report/page/chart-entries.ts';
+import { drawTransferCurves, renderTraffic } from '../../src/report/traffic/block.ts';
 import type { TrafficDiagram } from '../../src/results/format/schema.ts';
 import { upgradeRun } from '../../src/results/format/upgrade-run.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
@@ -7,13 +8,13 @@ import { recordedRun } from '../results/recorded-runs.ts';
 type Lane = TrafficDiagram['lanes'][number];
 
 /** Renders a diagram in which core 1 sends a line to core 0. `marks` are those of core 1. */
-function render(
+function runWith(
   lab: string,
   subject: string,
   marks: Partial<Lane> = {},
   rest: Partial<TrafficDiagram> = {},
   mine: string[] = [],
-): string {
+) {
   const record = recordedRun(lab);
   const cell = record.cells.find((candidate) => candidate.subject === subject && candidate.threads === 2)!.id;
   const [{ durationNs, ops }] = record.cells.find(({ id }) => id === cell)!.trials;
@@ -35,20 +36,25 @@ function render(
     ...rest,
   };
   const run = upgradeRun({ ...record, traffic: { cases: [{ cell, ...counts }], diagrams: [diagram] } });
-  const block = renderTraffic({ ...run, request: { ...run.request, choice: { ...run.request.choice, mine } } });
+  return { ...run, request: { ...run.request, choice: { ...run.request.choice, mine } } };
+}
+
+function render(...example: Parameters<typeof runWith>): string {
+  const block = renderTraffic(runWith(...example));
   return block === false ? '' : block.text;
 }
 
-test('the chart of transfers by thread count is a figure that carries its data as CSV', () => {
-  const block = render('locks', 'ticket', {}, { curve: [{ threads: 8, transfers: 12.345, atomicWrites: 1, ns: 50 }] });
-  const [, csv] = /<figure[^>]* data-title="Transfers per[^>]* data-csv="([^"]*)"><svg/.exec(block) ?? [];
-  expect(csv).toMatch(/^series,threads,.*Transfers per.*\n.*,2,[\d.]+\s+.*,8,12\.345\s+$/);
-});
-
-test('that chart colours the line of the user’s own algorithm', () => {
-  const curve = [{ threads: 8, transfers: 12, atomicWrites: 1, ns: 50 }];
-  expect(render('locks', 'ticket', {}, { curve }, ['ticket'])).toContain('class="curve own"');
-  expect(render('locks', 'ticket', {}, { curve }, ['hemlock'])).toContain('class="curve"');
+test('the transfers by thread count are a simulated curve, in which the user’s own algorithm stands out', () => {
+  const curve = [{ threads: 8, transfers: 12.345, atomicWrites: 1, ns: 50 }];
+  const chartWith = (mine: string[]) =>
+    drawTransferCurves(runWith('locks', 'ticket', {}, { curve }, mine))!.charts[0].result.chart!;
+  expect(chartEntries(chartWith([])).at(-1)).toMatchObject({
+    x: 8,
+    value: 12.345,
+    quantity: 'transfers',
+    isSimulated: true,
+  });
+  expect([['ticket'], ['hemlock']].map((mine) => chartWith(mine).data.datasets[0].isEmphasized)).toEqual([true, false]);
 });
 
 function laneYs(svg: string): number[] {
@@ -88,7 +94,7 @@ test('a round has its number in its middle, and a line joins the ends of an epis
 
 test('a stored diagram of a CAS loop is not drawn', () => {
   expect(render('counters', 'cas-loop')).toBe('');
-  expect(render('counters', 'fetch-add')).toContain('<figure>');
+  expect(render('counters', 'fetch-add')).toContain('<figure ');
 });
 
 test('only a ring has simulated counts', () => {

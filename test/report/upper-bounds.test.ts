@@ -1,7 +1,7 @@
 /** An upper bound is never shown as if it were a value. */
 import { expect, test } from 'vitest';
 import type { Html } from '../../src/io/html/html.ts';
-import { csvAttribute } from '../../src/report/page/table-csv.ts';
+import { csvAttribute, tableEntries } from '../../src/report/page/table-csv.ts';
 import { scoreboardOf } from '../../src/report/scoreboard/scoreboard.ts';
 import { barShares } from '../../src/results/values/overview-table.ts';
 import { summarize } from '../../src/results/values/summary.ts';
@@ -36,5 +36,7 @@ test('a bound has no bar', () => {
 });
 
 test('the CSV gives a bound as the high end, without a value', () => {
-  expect((csvAttribute(table) as Html).text).toContain(`central,${table.heads[LONG_PHASES]},,,5000,ns`);
+  expect((csvAttribute(tableEntries(table)) as Html).text).toContain(
+    `central,${table.heads[LONG_PHASES]},,added-time,,,5000,ns`,
+  );
 });

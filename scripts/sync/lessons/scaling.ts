@@ -1,10 +1,7 @@
-/** The simulated machine of lesson 7, and the throughput of the lesson's program on it. */
-import { html } from '../../../src/io/html/html.ts';
 import { simulatedMachine } from '../../../src/simulate/machine.ts';
+import { curvePicture } from '../curve-picture.ts';
 import { drawTimes } from './costs.ts';
 import { drawSockets } from './hardware.ts';
-import { picture } from './picture.ts';
-import { label } from './shapes.ts';
 import { surveyThroughput } from './survey-run.ts';
 
 interface Curve {
@@ -18,9 +15,11 @@ const ORIGIN = `Simulated: ${MACHINE.profile.title}`;
 const CORES = MACHINE.topology.cpus.filter(({ smtRank }) => smtRank === 0);
 const SOCKET_CORES = CORES.length / 2;
 const THREADS = [1, 4, 8, 12, 16, SOCKET_CORES, 28, CORES.length];
-const PLOT = { left: 44, right: 530, top: 40, bottom: 230 };
-const STYLE = `path { stroke: var(--rule); } rect { fill: var(--ink); opacity: 0.06; } circle { fill: currentColor; }
-polyline { fill: none; stroke: currentColor; stroke-width: 2; }`;
+const WIDTH_PX = 660;
+const BOUNDARIES = [
+  { count: SOCKET_CORES, name: 'one socket' },
+  { count: CORES.length, name: 'two sockets' },
+];
 
 /** Returns names and contents. @throws Error if the simulation contradicts the lesson. */
 export async function scalingFigures(): Promise<[name: string, text: string][]> {
@@ -31,8 +30,8 @@ export async function scalingFigures(): Promise<[name: string, text: string][]> 
   if (!slowsDown || !scales) throw new Error('The simulated survey no longer scales as lesson 7 says. Reword it.');
   return [
     ['7-machine', drawSockets(MACHINE)],
-    ['7-slowdown', drawCurves([slow], 4)],
-    ['7-scaling', drawCurves([slow, repaired], 10)],
+    ['7-slowdown', drawCurves([slow])],
+    ['7-scaling', drawCurves([slow, repaired])],
     ['7-placement', await drawPlacements()],
   ];
 }
@@ -54,32 +53,16 @@ async function drawPlacements(): Promise<string> {
   });
 }
 
-function drawCurves(curves: readonly Curve[], tickRate: number): string {
-  const { left, right, top, bottom } = PLOT;
-  const ticks = Math.ceil(Math.max(...curves.flatMap(({ rates }) => rates)) / tickRate);
-  const x = (threads: number): number => Math.round(left + ((right - left) * threads) / CORES.length);
-  const y = (rate: number): number => Math.round(bottom - ((bottom - top) * rate) / (ticks * tickRate));
-  const grid = Array.from({ length: ticks + 1 }, (_, tick) => tick * tickRate).map(
-    (rate) => html`<path d="M${left} ${y(rate)}H${right}"/>${label([left - 8, y(rate)], String(rate), 'end muted')}`,
-  );
-  const lines = curves.map(({ name, rates }, index) => {
-    const points = rates.map((rate, at) => [x(THREADS[at]), y(rate)]);
-    const dots = points.map(([cx, cy]) => html`<circle cx="${cx}" cy="${cy}" r="4"/>`);
-    return [
-      html`<g style="color: var(--series-${index + 1})"><polyline points="${points.join(' ')}"/>${dots}</g>`,
-      label([right + 12, y(rates[rates.length - 1])], name, 'strong'),
-    ];
-  });
-  const boundary = x(SOCKET_CORES);
-  return picture({ widthPx: 660, heightPx: bottom + 56, style: STYLE }, [
-    label([12, 16], 'Samples per µs, for all threads together', 'strong'),
-    html`<rect x="${boundary}" y="${top}" width="${right - boundary}" height="${bottom - top}"/>`,
-    label([boundary - 8, top + 12], 'one socket', 'end muted'),
-    label([boundary + 8, top + 12], 'two sockets', 'muted'),
-    grid,
-    THREADS.map((threads) => label([x(threads), bottom + 14], String(threads), 'middle muted')),
-    label([right + 18, bottom + 14], 'threads', 'muted'),
-    lines,
-    label([12, bottom + 42], ORIGIN, 'muted'),
-  ]);
+function drawCurves(curves: readonly Curve[]): string {
+  const lines = curves.map(({ name, rates }, style) => ({
+    name,
+    style,
+    points: rates.map((estimate, at) => ({
+      count: THREADS[at],
+      value: { cells: [], quantity: 'rate', unit: 'M/s', estimate, low: null, high: null },
+    })),
+  }));
+  const panels = [{ title: '', lines, boundaries: BOUNDARIES }];
+  const notes = [`${ORIGIN}. Both axes are logarithmic.`];
+  return curvePicture({ title: 'Samples per second, for all threads together', panels, notes }, WIDTH_PX);
 }

@@ -66,7 +66,10 @@ function overviewOf(trend: Trend): Shown {
   );
   const title = 'time relative to the first measurement';
   const chart = trendChart(lines, trend, (values) =>
-    logAxis(Math.min(1 / MIN_SPAN, ...values), Math.max(MIN_SPAN, ...values), { title }),
+    logAxis(Math.min(1 / MIN_SPAN, ...values), Math.max(MIN_SPAN, ...values), {
+      title,
+      measure: { quantity: title, unit: 'x' },
+    }),
   );
   return drawView('overview', { title }, { sentence: `Each lab's ${title}; lower is faster.`, chart, table: null });
 }

@@ -7,10 +7,21 @@ import { needsLogScale } from '../../results/values/bar-scale.ts';
 
 type Json = Record<string, unknown>;
 
+/** What the points on an axis are, for a file with their values. The unit is theirs, and not that of the axis title. */
+export interface Measure {
+  readonly quantity: string;
+  readonly unit: string;
+}
+
+export const TIME: Measure = { quantity: 'time', unit: 'ns' };
+export const SPEEDUP: Measure = { quantity: 'speedup', unit: 'x' };
+
 interface AxisOptions {
   /** Lines below each other. */
   readonly title: string | readonly string[];
   readonly divisor?: number;
+  /** For the axis of a chart's values. */
+  readonly measure?: Measure;
   /** Leaves room for captions below the smallest value. */
   readonly captioned?: boolean | undefined;
 }
@@ -20,32 +31,49 @@ interface Mark {
   readonly label: string | readonly string[];
 }
 
-type Axis = Json & { readonly min: number; readonly max: number; readonly marks: readonly Mark[] };
+export type Axis = Json & { readonly min: number; readonly max: number; readonly marks: readonly Mark[] };
 
 /** Names beside a chart have about 150 pixels on a phone. */
 const LONGEST_LINE = 20;
 /** Every row is as high as the longest name needs. The chart's table has the whole name. */
 const MAX_LINES = 8;
 const LINE_PX = 15;
+/** A value that misses a mark by less than this factor still has room in the margin beyond it. */
+const NEARLY = 1.03;
 
 /** From zero to `largest`, marked at round numbers. */
-export function linearAxis(largest: number, { title, divisor = 1 }: AxisOptions): Axis {
+export function linearAxis(largest: number, { title, divisor = 1, measure }: AxisOptions): Axis {
   const step = roundStep(largest / divisor / 5) * divisor;
   const count = Math.floor(largest / step + 1e-9);
   const steps = Array.from({ length: count + 1 }, (_, i) => i * step);
-  return { ...axis('linear', 0, largest, title, steps.map(markOf(divisor))), divisor };
+  return { ...axis('linear', 0, largest, title, steps.map(markOf(divisor))), measure };
 }
 
 /** Logarithmic, from just below `smallest` to just above `largest`. */
-export function logAxis(smallest: number, largest: number, { title, divisor = 1, captioned }: AxisOptions): Axis {
+export function logAxis(smallest: number, largest: number, options: AxisOptions): Axis {
+  const { title, divisor = 1, captioned, measure } = options;
   const decades = Math.log10(largest / smallest);
-  const multiples = decades > 4 ? [1] : decades > 1.5 ? [1, 3] : decades > 0.7 ? [1, 2, 5] : [1, 1.5, 2, 3, 4, 5, 6, 8];
-  const first = Math.floor(Math.log10(smallest / divisor)) - 1;
-  const powers = Array.from({ length: Math.ceil(decades) + 3 }, (_, i) => 10 ** (first + i));
-  const values = powers.flatMap((power) => multiples.map((multiple) => multiple * power * divisor));
   const margin = 10 ** Math.max(0.03, decades * 0.04);
   const least = captioned ? smallest / 10 ** Math.max(0.05, decades * 0.12) : smallest;
-  return { ...axis('logarithmic', least / margin, largest * margin, title, values.map(markOf(divisor))), divisor };
+  const marks = roundValues(smallest / divisor, decades).map((value) => markOf(divisor)(value * divisor));
+  return { ...axis('logarithmic', least / margin, largest * margin, title, marks), measure };
+}
+
+/** Logarithmic, with a mark at or below `smallest` and one at or above `largest`. */
+export function enclosingLogAxis(smallest: number, largest: number, { title, measure }: AxisOptions): Axis {
+  const values = roundValues(smallest, Math.log10(largest / smallest));
+  const first = values.findLast((value) => value <= smallest * NEARLY) ?? smallest;
+  const last = values.find((value) => value * NEARLY >= largest) ?? largest;
+  const margin = 10 ** Math.max(0.03, 0.02 * Math.log10(last / first));
+  return { ...axis('logarithmic', first / margin, last * margin, title, values.map(markOf(1))), measure };
+}
+
+/** Returns round values from below `smallest` to beyond so many decades above it. */
+function roundValues(smallest: number, decades: number): number[] {
+  const multiples = decades > 4 ? [1] : decades > 1.5 ? [1, 3] : decades > 0.7 ? [1, 2, 5] : [1, 1.5, 2, 3, 4, 5, 6, 8];
+  const first = Math.floor(Math.log10(smallest)) - 1;
+  const powers = Array.from({ length: Math.ceil(decades) + 3 }, (_, i) => 10 ** (first + i));
+  return powers.flatMap((power) => multiples.map((multiple) => multiple * power));
 }
 
 /** Writes a round value with its unit, and without trailing zeros: `3 µs`. */
@@ -61,11 +89,12 @@ export function barAxis(values: readonly number[], end: number, options: AxisOpt
 }
 
 /** Costs in nanoseconds, logarithmic; in microseconds where these would be long numbers. */
-export function costAxis(costs: readonly number[], { title, captioned }: Omit<AxisOptions, 'divisor'>): Json {
+export function costAxis(costs: readonly number[], options: Omit<AxisOptions, 'divisor'>): Json {
+  const { title, captioned, measure = TIME } = options;
   const [least, most] = [Math.min(...costs), Math.max(...costs)];
   const [divisor, unit] = most >= 100_000 ? [1000, 'µs'] : [1, 'ns'];
   const [first, ...notes] = [title].flat();
-  return logAxis(least, most, { title: [`${unit} ${first}`.trim(), ...notes], divisor, captioned });
+  return logAxis(least, most, { title: [`${unit} ${first}`.trim(), ...notes], divisor, captioned, measure });
 }
 
 /** The swept parameter, logarithmic, marked at its values. */

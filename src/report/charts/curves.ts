@@ -1,19 +1,20 @@
-/** Curves by thread count, in panels that share both axes. Each line is named at its end. */
+/** Every curve by thread count, in panels that share both axes. Each line is named at its end. */
+import type { Backend } from '../../contract.ts';
 import { counted } from '../../io/counted.ts';
 import type { Figure } from '../../results/format/schema.ts';
 import { statedValue } from '../../results/text/figure-text.ts';
 import { lineStyle } from '../../results/values/series.ts';
 import { isTime } from '../../results/values/table-values.ts';
-import { labelLines, logAxis, markText } from './axis.ts';
-import type { LinePosition } from './options.ts';
-import { type Boundary, idealLine, threadChart } from './thread-chart.ts';
+import { type Axis, enclosingLogAxis, labelLines, linearAxis, markText, sweptAxis } from './axis.ts';
+import { boundaryLine, chartOptions, type LinePosition } from './options.ts';
+import { revealingDashes } from './overlaps.ts';
 import type { ChartSpec } from './view.ts';
 
 type Json = Record<string, unknown>;
 
 export interface CurvePoint {
   readonly count: number;
-  /** Its estimate is positive, and all points have one unit. */
+  /** Its estimate is positive unless it is a count, and all points have one unit. */
   readonly value: Figure;
 }
 
@@ -21,6 +22,12 @@ export interface CurveLine {
   readonly name: string;
   /** Selects its colour, as in `algorithmColour`. */
   readonly style: number;
+  /** Selects the shape of its points. Absent: WebAssembly. */
+  readonly backend?: Backend;
+  /** It is there only for comparison, and is grey. */
+  readonly isControl?: boolean;
+  /** A guide takes the place of the line between its points. */
+  readonly isFitted?: boolean;
   /** The text above the chart is about it. */
   readonly isEmphasized?: boolean;
   /** What its speed costs, in parentheses after its last value. */
@@ -29,16 +36,35 @@ export interface CurveLine {
   readonly points: readonly CurvePoint[];
 }
 
+/** A thread count that fills a part of the machine. */
+export interface Boundary {
+  readonly count: number;
+  /** `all cores` */
+  readonly name: string;
+}
+
+/** The dataset of a line that was not measured, such as a fit or a limit. */
+export type Guide = Json & {
+  readonly data: readonly { x: number; y: number }[];
+  readonly endLabel?: readonly string[];
+};
+
 export interface CurvePanel {
   /** Empty for the only panel. */
   readonly title: string;
   readonly lines: readonly CurveLine[];
+  readonly guides?: readonly Guide[];
   readonly boundaries: readonly Boundary[];
+  readonly isSimulated?: boolean;
 }
 
 export interface Curves {
   /** Says what the values are. */
   readonly title: string;
+  /** For a chart without a caption. */
+  readonly axisTitle?: string;
+  /** The values are counts of events, which may be zero, so their axis is linear. */
+  readonly areCounts?: true;
   /** What the axis calls a thread count, if not its number: `4 + 4`. */
   readonly countLabels?: ReadonlyMap<number, string>;
   readonly panels: readonly CurvePanel[];
@@ -49,17 +75,21 @@ export interface Curves {
 }
 
 export interface PanelSize {
-  readonly widthPx: number;
+  /** Absent: the full width. */
+  readonly widthPx?: number;
   readonly heightPx: number;
 }
 
 /** More lines than this cannot be followed where they cross, and their labels have no room for a value. */
 export const MAX_LINES_PER_PANEL = 7;
 const MAX_PANELS_PER_ROW = 4;
-/** The value axis extends by this factor beyond the estimates, so that differences of a few percent do not fill it. */
-const HEADROOM = 1.15;
+/** The value axis covers a confidence interval up to this factor from its estimate, because a wider one would flatten all lines. */
+const MAX_WHISKER_RATIO = 2;
+/** Boundaries lie close to other counts, as 14 does to 16, so their labels may nearly touch. */
+const COUNT_GAP_PX = 3;
 /** The share of a chart's height that the name of a boundary needs. */
 const NAME_SHARE = 0.25;
+const CONTROL = { series: undefined, borderColor: 'var(--muted)', backgroundColor: 'var(--paper)' };
 
 /** Returns how many panels stand side by side, such that the rows are about equally full. */
 export function panelsPerRow({ panels: { length } }: Curves): number {
@@ -69,27 +99,58 @@ export function panelsPerRow({ panels: { length } }: Curves): number {
 /** Returns a chart for each panel. */
 export function panelCharts(curves: Curves, { widthPx, heightPx }: PanelSize): ChartSpec[] {
   const { panels, hasIdeal = false } = curves;
+  const guided = panels.flatMap(({ guides = [] }) => guides.flatMap(({ data }) => data.map(({ x }) => x)));
   const counts = countsOf(panels);
-  const ends = [counts[0], counts[counts.length - 1]] as const;
-  const y = valueAxis(pointsOf(panels), hasIdeal ? counts : []);
-  const ideal = hasIdeal ? [{ ...idealLine(...ends), endLabel: ['ideal'] }] : [];
+  const guidesOf = ({ guides = [] }: CurvePanel): Guide[] =>
+    hasIdeal ? [...guides, idealLine(counts[0], counts[counts.length - 1])] : [...guides];
+  const y = valueAxis(curves, panels.flatMap(guidesOf));
   const hasValues = panels.every(({ lines }) => lines.length <= MAX_LINES_PER_PANEL);
-  const endLabels = panels.flatMap(({ lines }) => lines.map((line) => endLabel(line, hasValues)));
+  const endLabels = panels.flatMap((panel) => [
+    ...panel.lines.map((line) => endLabel(line, hasValues)),
+    ...guidesOf(panel).map((guide) => guide.endLabel ?? []),
+  ]);
   return panels.map((panel) => {
-    // Chart.js draws the first dataset on top.
-    const lines = panel.lines.toSorted((a, b) => Number(b.isEmphasized ?? false) - Number(a.isEmphasized ?? false));
-    const datasets = [...lines.map((line) => lineDataset(line, hasValues)), ...ideal];
-    const countLabels = new Map(
-      countsOf([panel]).map((count) => [count, curves.countLabels?.get(count) ?? `${count}`]),
-    );
-    const boundaries = panel.boundaries.map((own) => ({ ...own, position: freePosition(panel, own, y) }));
-    const chart = threadChart({ datasets, counts, countLabels, y, boundaries, hasLegend: false, heightPx });
-    return { ...chart, widthPx, options: { ...chart.options, endLabels, panel: panel.title } };
+    const marks = countsOf([panel]).map((value) => ({ value, label: curves.countLabels?.get(value) ?? `${value}` }));
+    const x = {
+      ...sweptAxis(
+        [...counts, ...guided].sort((a, b) => a - b),
+        'threads',
+      ),
+      marks,
+      markGapPx: COUNT_GAP_PX,
+    };
+    const boundaries = panel.boundaries.map((own) => [
+      own.name,
+      boundaryLine(own.count, own.name, freePosition(panel, own, y)),
+    ]);
+    return {
+      type: 'scatterWithErrorBars',
+      heightPx,
+      ...(widthPx !== undefined && { widthPx }),
+      ...(panel.isSimulated && { isSimulated: true }),
+      data: { datasets: [...lineDatasets(panel, y, hasValues), ...guidesOf(panel)] },
+      options: { ...chartOptions(x, y, Object.fromEntries(boundaries), false), endLabels, panel: panel.title },
+    };
   });
 }
 
+/** As many times as fast as there are threads. */
+export function idealLine(from: number, to: number): Guide {
+  return limitLine(
+    ['ideal'],
+    [from, to].map((count) => ({ x: count, y: count })),
+    [3, 4],
+  );
+}
+
+export function limitLine(label: readonly string[], data: Guide['data'], dash: readonly number[]): Guide {
+  const style = { borderColor: 'var(--muted)', borderDash: dash, borderWidth: 1 };
+  return { type: 'line', label: label.join(' '), endLabel: label, data, ...style };
+}
+
 /** Returns how to read the charts, and then their own notes. */
-export function curveNotes({ panels, notes }: Curves): string {
+export function curveNotes({ panels, notes, areCounts }: Curves): string {
+  if (areCounts) return ['The axis of the threads is logarithmic.', ...notes].join(' ');
   const points = pointsOf(panels);
   const direction = isTime(points[0].value) ? 'lower' : 'higher';
   const hasWhiskers = points.some(({ value: { low, high } }) => low !== high);
@@ -114,18 +175,41 @@ function pointsOf(panels: readonly CurvePanel[]): CurvePoint[] {
   return panels.flatMap(({ lines }) => lines.flatMap(({ points }) => points));
 }
 
-/** The estimates set the range, because one wide interval would flatten all lines. Each mark has its unit. */
-function valueAxis(points: readonly CurvePoint[], idealSpeedups: readonly number[]): ReturnType<typeof logAxis> {
-  const values = [...points.map(({ value }) => value.estimate), ...idealSpeedups];
-  const axis = logAxis(Math.min(...values) / HEADROOM, Math.max(...values) * HEADROOM, { title: '' });
-  const { unit } = points[0].value;
-  const marked = idealSpeedups.length > 0 ? idealSpeedups : axis.marks.map(({ value }) => value);
-  const marks = marked.map((value) => ({ value, label: markText(value, unit) }));
-  return { ...axis, marks, title: { display: false, text: unit } };
+/** Each mark has its unit. */
+function valueAxis({ panels, axisTitle = '', areCounts }: Curves, guides: readonly Guide[]): Axis {
+  const figures = pointsOf(panels).map(({ value }) => value);
+  const values = figures.flatMap(({ estimate, low, high }) => [
+    Math.max(low ?? estimate, estimate / MAX_WHISKER_RATIO),
+    Math.min(high ?? estimate, estimate * MAX_WHISKER_RATIO),
+  ]);
+  values.push(...guides.flatMap(({ data }) => data.map(({ y }) => y)));
+  const [{ quantity, unit }] = figures;
+  const options = { title: axisTitle, measure: { quantity, unit } };
+  if (areCounts) return linearAxis(1.1 * Math.max(1, ...values), options);
+  const axis = enclosingLogAxis(Math.min(...values), Math.max(...values), options);
+  return { ...axis, marks: axis.marks.map(({ value }) => ({ value, label: markText(value, unit) })) };
+}
+
+/** Returns how high a value stands in the chart, from 0 to 1. */
+function heightOn({ type, min, max }: Axis, value: number): number {
+  return type === 'linear' ? value / max : Math.log(value / min) / Math.log(max / min);
+}
+
+/** Chart.js draws the first dataset on top. The thick lines lie lowest, and a line that covers another has gaps. */
+function lineDatasets({ lines }: CurvePanel, y: Axis, hasValues: boolean): Json[] {
+  const fromTop = lines.toSorted((a, b) => Number(a.isEmphasized ?? false) - Number(b.isEmphasized ?? false));
+  const heights = fromTop.map(
+    ({ points }) => new Map(points.map(({ count, value }) => [count, heightOn(y, value.estimate)])),
+  );
+  const dashes = revealingDashes(heights);
+  return fromTop.map((line, at) => ({
+    ...lineDataset(line, hasValues),
+    ...(dashes[at] && { borderDash: dashes[at] }),
+  }));
 }
 
 function lineDataset(line: CurveLine, hasValues: boolean): Json {
-  const { name, style, points, isEmphasized = false } = line;
+  const { name, style, backend = 'wasm', points, isControl, isFitted, isEmphasized = false } = line;
   const data = points.map((point) => {
     const { estimate, low, high } = point.value;
     const text = `${name}: ${pointText(point)}`;
@@ -133,7 +217,9 @@ function lineDataset(line: CurveLine, hasValues: boolean): Json {
     return { x: point.count, y: estimate, ...interval, text };
   });
   return {
-    ...lineStyle({ name, subject: style, backend: 'wasm' }),
+    ...lineStyle({ name, subject: style, backend }),
+    ...(isControl && CONTROL),
+    showLine: !isFitted,
     borderWidth: isEmphasized ? 3 : 1.5,
     radius: isEmphasized ? 3.5 : 2.5,
     errorBarLineWidth: 1,
@@ -146,7 +232,7 @@ function lineDataset(line: CurveLine, hasValues: boolean): Json {
 }
 
 function endLabel({ name, points, aside }: CurveLine, hasValue: boolean): string[] {
-  if (!hasValue) return [name];
+  if (!hasValue) return labelLines(name);
   const value = statedValue(points[points.length - 1].value);
   return [...labelLines(name), aside === undefined ? value : `${value} (${aside})`];
 }
@@ -156,9 +242,9 @@ function pointText(point: CurvePoint): string {
 }
 
 /** Returns where no line crosses a boundary's name: at its foot, at its top, or else in the widest gap between the lines. */
-function freePosition(panel: CurvePanel, { count }: Boundary, { min, max }: ReturnType<typeof logAxis>): LinePosition {
+function freePosition(panel: CurvePanel, { count }: Boundary, y: Axis): LinePosition {
   const crossings = pointsOf([panel]).filter((point) => point.count === count);
-  const heights = crossings.map(({ value }) => Math.log(value.estimate / min) / Math.log(max / min));
+  const heights = crossings.map(({ value }) => heightOn(y, value.estimate));
   if (Math.min(...heights) >= NAME_SHARE) return 'start';
   if (Math.max(...heights) <= 1 - NAME_SHARE) return 'end';
   const edges = [0, ...heights.sort((a, b) => a - b), 1];

@@ -1,7 +1,7 @@
 /** The axes of the latency ladder: one from a nanosecond to a second, and a margin with a figure for each row. */
 
 import { duration } from '../../io/quantity.ts';
-import { logAxis, rowAxis } from './axis.ts';
+import { logAxis, rowAxis, TIME } from './axis.ts';
 
 type Json = Record<string, unknown>;
 
@@ -27,7 +27,7 @@ export function latencyAxis(
     return { value, label: duration(value).replace(/\.0+(?= )/, '') };
   });
   const [min, max] = [10 ** first, 10 ** last];
-  return { ...logAxis(min, max, { title }), min, max, marks };
+  return { ...logAxis(min, max, { title, measure: TIME }), min, max, marks };
 }
 
 /** On the right of the chart, beside its rows. */

@@ -31,7 +31,9 @@ export function muteSeries(result: ViewResult, summary: SectionSummary, record: 
   const inLegend = muted.find(({ legend }) => legend !== false);
   const grey = muted.map((one) => ({
     ...one,
+    name: one.label,
     label: OTHERS,
+    endLabel: one.endLabel && one === inLegend ? ['others'] : undefined,
     legend: one === inLegend,
     backgroundColor: GREY,
     borderColor: GREY,

@@ -25,7 +25,10 @@ export function publishedChart(own: readonly LatencyRange[]): Pick<ViewResult, '
     ],
     x: costAxis(
       rows.flatMap(({ nearestNs, farthestNs }) => [nearestNs, farthestNs]),
-      { title: ['one-way (lower is better)', 'nearest, median, farthest pair'] },
+      {
+        title: ['one-way (lower is better)', 'nearest, median, farthest pair'],
+        measure: { quantity: 'one-way latency', unit: 'ns' },
+      },
     ),
     rowPx: ROW_PX,
   });

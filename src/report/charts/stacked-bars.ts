@@ -47,5 +47,6 @@ export function stackedBars(parts: readonly Part[], bars: readonly SharedBar[], 
   const totals = { label: 'total', legend: false, data: bars.map(({ name, figure }) => ({ y: name, x: 0, figure })) };
   const names = bars.map(({ name }) => name);
   const marks = [0, 50, 100].map((value) => ({ value, label: String(value) }));
-  return barRows({ names, datasets: [...present, totals], x: { ...linearAxis(100, { title }), marks }, rowPx: 30 });
+  const x = { ...linearAxis(100, { title, measure: { quantity: title[0], unit: '%' } }), marks };
+  return barRows({ names, datasets: [...present, totals], x, rowPx: 30 });
 }

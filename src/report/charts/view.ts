@@ -15,6 +15,8 @@ export interface ChartSpec {
   readonly widthPx?: number;
   readonly data: { readonly labels?: readonly string[]; readonly datasets: readonly Record<string, unknown>[] };
   readonly options: Record<string, unknown>;
+  /** All its values are simulated, which a saved copy says. */
+  readonly isSimulated?: true;
   /** It draws the cases' own times per operation, which its caption may have to explain. */
   readonly showsTimes?: true;
   /** Its rows have ranges of samples or reference values, which a table of the cases' times lacks. */
@@ -28,6 +30,8 @@ export interface TextTwin {
 }
 
 export interface ViewResult {
+  /** Replaces the view's title. */
+  readonly title?: string;
   /** What the chart shows, with numbers; also the chart's name for screen readers. */
   readonly sentence: string;
   /** `null` where the record holds nothing to draw; the sentence says why. */

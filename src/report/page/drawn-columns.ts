@@ -5,7 +5,7 @@ import { captionWithNotes } from '../../results/values/overview-table.ts';
 import type { Compared } from '../charts/table-bars.ts';
 import { dotScale, renderDotAxis, renderDots, renderTrials } from './dots.ts';
 import { folded, scrolling } from './section.ts';
-import { csvAttribute } from './table-csv.ts';
+import { csvAttribute, tableEntries } from './table-csv.ts';
 
 /** The cells that follow a column's values. */
 interface Drawing {
@@ -38,7 +38,7 @@ export function renderDrawnColumns(table: OverviewTable, recommended: string | u
   const foot =
     hasDots && html`<tfoot><tr><td></td>${drawings.map((drawing) => html`<td></td>${drawing?.foot}`)}</tr></tfoot>`;
   const content = html`<table><thead><tr><td></td>${head}</tr></thead><tbody>${body}</tbody>${foot}</table>`;
-  return html`<figure class="screen drawn"${csvAttribute(table)}><p class="caption"><b>${title}</b></p>${scrolling(title, content)}<figcaption>${captionWithNotes(table)} ${keyOf(table, recommended, compared)}</figcaption></figure>`;
+  return html`<figure class="screen drawn"${csvAttribute(tableEntries(table))}><p class="caption"><b>${title}</b></p>${scrolling(title, content)}<figcaption>${captionWithNotes(table)} ${keyOf(table, recommended, compared)}</figcaption></figure>`;
 }
 
 /** A fold with the value of each dot, if the table has any. */

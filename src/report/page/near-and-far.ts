@@ -5,7 +5,10 @@ import type { DistanceEffect, DistanceEffects, OverviewTable } from '../../resul
 import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
 import { dotScale, renderDotAxis, renderDots, renderTrials } from './dots.ts';
 import { folded, scrolling } from './section.ts';
-import { csvData } from './table-csv.ts';
+import { csvAttribute } from './table-csv.ts';
+
+/** A distance effect is about a time, a speedup or else a rate, and stores only its unit. */
+const QUANTITIES: Readonly<Record<string, string>> = { ns: 'time', x: 'speedup' };
 
 /**
  * Renders nothing if there are no dots to draw.
@@ -23,17 +26,20 @@ export function renderNearAndFar(
   const workloads = [...Map.groupBy(values, ({ workload }) => workload).values()];
   const isUnclear = ({ slowdown, isClear }: DistanceEffect): boolean => isLarge(slowdown) && !isClear;
   const key = html`<figcaption>${table.caption} Each dot is one trial: blue when near, and orange when far. ${values.some(isUnclear) && 'A question mark means that the trials scatter too much to be sure.'}</figcaption>`;
-  const lines = values.map((effect) => [
-    effect.workload,
-    effect.name,
-    effect.near.estimate,
-    effect.far.estimate,
-    effect.unit,
-  ]);
-  const csv = csvData(['workload', 'row', 'near', 'far', 'unit'], lines);
+  const entries = values.flatMap(({ workload, name, unit, ...distances }) =>
+    (['near', 'far'] as const).map((column) => ({
+      group: workload,
+      row: name,
+      column,
+      quantity: QUANTITIES[unit] ?? 'throughput',
+      value: distances[column].estimate,
+      unit,
+      isSimulated: false,
+    })),
+  );
   return html`<p><b>${sentence}</b> ${cause}</p>
 <p>The hypervisor moved the CPUs during this run. A core-to-core round trip took ${near} when they were near, and ${far} when they were far apart.</p>
-<figure class="screen drawn near-and-far"${csv}><p class="caption"><b>${table.title}</b></p>${workloads.map(renderWorkload)}${key}</figure>
+<figure class="screen drawn near-and-far"${csvAttribute(entries)}><p class="caption"><b>${table.title}</b></p>${workloads.map(renderWorkload)}${key}</figure>
 <div class="folds inline">${folded('The trials as numbers', workloads.map(renderWorkloadTrials))}</div>`;
 }
 

@@ -1,28 +1,71 @@
-/** Gives each chart of a page buttons that save it as a picture, and its data as CSV. Runs in the page. */
-import type { Chart as ChartClass } from 'chart.js';
+/** Gives each figure of a page buttons that save it: a chart as PNG and CSV, a table as CSV, and a diagram as SVG. Runs in the page. */
 import { BYTE_ORDER_MARK } from '../../results/format/csv.ts';
-import { chartCsv } from './chart-csv.ts';
-import { figurePicture } from './figure-picture.ts';
+import type { ChartSpec } from '../charts/view.ts';
+import { chartEntries } from './chart-entries.ts';
+import { figureCsv } from './figure-csv.ts';
+import { type Caption, chartsPicture, diagramPicture } from './saved-pictures.ts';
 
-declare const Chart: typeof ChartClass;
-
-/** Charts, tables with their values, and diagrams. The panels of a curve are saved together. */
+/** The panels of a curve are saved together. */
 const FIGURES = 'figure:is(:has(canvas), [data-csv], .traffic > *):not(figure *)';
 
-export function addSaveButtons(): void {
+type Files = Readonly<Record<string, () => Blob | Promise<Blob>>>;
+
+/** @param specs - the page's charts, by the id of their figure. */
+export function addSaveButtons(specs: Readonly<Record<string, ChartSpec>>): void {
   for (const figure of document.querySelectorAll<HTMLElement>(FIGURES)) {
+    const charts = [figure, ...figure.querySelectorAll('figure')].flatMap(({ id }) => specs[id] ?? []);
     const buttons = Object.assign(document.createElement('span'), { className: 'save' });
-    buttons.append(saveButton(figure, 'png', () => figurePicture(figure, titleOf(figure))));
-    if (figure.dataset.csv !== undefined || figure.querySelector('canvas') !== null)
-      buttons.append(
-        saveButton(figure, 'csv', async () => new Blob([BYTE_ORDER_MARK, csvOf(figure)], { type: 'text/csv' })),
-      );
+    const files = Object.entries(filesOf(figure, charts));
+    buttons.append(...files.map(([extension, content]) => saveButton(figure, extension, content)));
     const captionEnd = figure.querySelector(':scope > figcaption:last-child, :scope > figcaption > p:last-child');
     (captionEnd ?? figure).append(' ', buttons);
   }
 }
 
-function saveButton(figure: HTMLElement, extension: string, content: () => Promise<Blob>): HTMLButtonElement {
+/** Returns the content of each file by its extension. */
+function filesOf(figure: HTMLElement, charts: readonly ChartSpec[]): Files {
+  const { csv } = figure.dataset;
+  if (csv !== undefined) return { csv: () => csvFile(csv) };
+  const diagram = figure.querySelector('svg');
+  if (diagram !== null) {
+    // The scale and the legend of the marks stand above all diagrams.
+    const paragraphs = [
+      ...figure.querySelectorAll('p'),
+      ...(figure.parentElement?.querySelectorAll(':scope > p') ?? []),
+    ];
+    const legends = paragraphs.filter((paragraph) => paragraph.matches('.entries'));
+    const caption = captionOf(
+      figure,
+      paragraphs.filter((paragraph) => !legends.includes(paragraph)),
+      true,
+    );
+    return { svg: () => diagramPicture(diagram, caption, legends) };
+  }
+  const isSimulated = charts.every((chart) => chart.isSimulated);
+  const caption = captionOf(figure, [...figure.querySelectorAll(':scope > figcaption')], isSimulated);
+  return {
+    png: () => chartsPicture(charts, caption),
+    csv: () => csvFile(figureCsv(charts.flatMap(chartEntries))),
+  };
+}
+
+function csvFile(text: string): Blob {
+  return new Blob([BYTE_ORDER_MARK, text], { type: 'text/csv' });
+}
+
+function captionOf(figure: HTMLElement, paragraphs: readonly Element[], isSimulated: boolean): Caption {
+  // The lab and the machine, without the links that follow them.
+  const parts = [document.querySelector('h1'), document.querySelector('.meta')?.firstChild];
+  const origin = parts.map((part) => part?.textContent?.replace(/ · $/, '') ?? '').join(' · ');
+  const source = isSimulated ? `This figure is simulated. Report: ${origin}` : origin;
+  return { title: titleOf(figure), notes: [...paragraphs.map(textOf), source] };
+}
+
+function textOf(element: Element): string {
+  return element.textContent?.trim() ?? '';
+}
+
+function saveButton(figure: HTMLElement, extension: string, content: Files[string]): HTMLButtonElement {
   const button = document.createElement('button');
   button.textContent = `Save ${extension.toUpperCase()}`;
   button.ariaLabel = `${button.textContent}: ${titleOf(figure)}`;
@@ -40,10 +83,6 @@ function titleOf(figure: HTMLElement): string {
   if (figure.dataset.title !== undefined) return figure.dataset.title;
   const titles = [...document.querySelectorAll('h1, h2, h3, .opening > .caption')];
   const before = titles.findLast((title) => title.compareDocumentPosition(figure) & Node.DOCUMENT_POSITION_FOLLOWING);
-  return (figure.querySelector('.caption, figcaption:first-child b') ?? before)?.textContent?.trim() ?? '';
-}
-
-function csvOf(figure: HTMLElement): string {
-  const charts = [...figure.querySelectorAll('canvas')].flatMap((canvas) => Chart.getChart(canvas) ?? []);
-  return figure.dataset.csv ?? chartCsv(charts.map(({ config }) => config as never));
+  const title = figure.querySelector('.caption') ?? before;
+  return title ? textOf(title) : '';
 }

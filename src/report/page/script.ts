@@ -7,8 +7,9 @@ import { drawMissing, showCharts } from './live-charts.ts';
 import { addSaveButtons } from './save-figures.ts';
 import { markWideTables } from './scroll-hints.ts';
 
-addSaveButtons();
-showCharts(JSON.parse(document.getElementById('charts')?.textContent ?? '{}'));
+const charts = JSON.parse(document.getElementById('charts')?.textContent ?? '{}');
+addSaveButtons(charts);
+showCharts(charts);
 followScroll();
 markWideTables();
 

@@ -17,11 +17,12 @@ export function tableCurves(record: LabResult, at: number): Curves | null {
   const boundaries = columns.flatMap(({ threads, boundary }) =>
     threads !== undefined && boundary !== undefined ? { count: threads, name: boundary } : [],
   );
-  const families = familiesOf(rows);
+  const families = familiesOf(rows, (row) => isCited(record, at, row));
   const panels = families.map((family) => ({
     title: families.length > 1 ? [...new Set(family.flatMap(({ group }) => group ?? []))].join(' · ') : '',
     lines: family.map((row) => lineOf(record, at, table, row)),
     boundaries,
+    isSimulated: isSimulated(record),
   }));
   const { heads } = record.overview.tables[at];
   const aside = heads[asideColumn(table)];
@@ -47,9 +48,18 @@ export function tableCurveCharts(record: LabResult): DrawnCurves['charts'] {
   });
 }
 
-/** Returns the rows of each panel. Few rows share one, and a family with a single row joins the one before it. */
-function familiesOf(rows: readonly TableRow[]): TableRow[][] {
+/** Returns the rows of each panel. Few rows share one, and the first panel has all rows that the finding names. */
+function familiesOf(rows: readonly TableRow[], isNamed: (row: TableRow) => boolean): TableRow[][] {
   if (rows.length <= MAX_LINES_PER_PANEL) return [[...rows]];
+  const named = rows.filter(isNamed);
+  const related = rows.filter((row) => named.some(({ group }) => group === row.group));
+  const first = related.length <= MAX_LINES_PER_PANEL ? related : named;
+  const others = byFamily(rows.filter((row) => !first.includes(row)));
+  return first.length === 0 ? others : [first, ...others];
+}
+
+/** A family with a single row joins the one before it. */
+function byFamily(rows: readonly TableRow[]): TableRow[][] {
   const families: TableRow[][] = [];
   for (const family of Map.groupBy(rows, ({ group }) => group).values()) {
     const previous = families.at(-1);
@@ -64,13 +74,16 @@ function asideColumn({ columns }: OverviewTable): number {
   return columns.findIndex(({ isCount }) => isCount);
 }
 
+function isCited({ overview }: LabResult, at: number, row: TableRow): boolean {
+  const finding = screenFindings(overview).find((own) => own.table === at);
+  return finding !== undefined && figuresOf(finding).some(({ cells }) => cells.some((id) => row.cells.includes(id)));
+}
+
 function lineOf(record: LabResult, at: number, table: OverviewTable, row: TableRow): CurveLine {
-  const finding = screenFindings(record.overview).find((own) => own.table === at);
-  const cited = finding === undefined ? [] : figuresOf(finding).flatMap(({ cells }) => cells);
   return {
     name: row.name,
     style: table.rows.indexOf(row),
-    isEmphasized: cited.some((id) => row.cells.includes(id)),
+    isEmphasized: isCited(record, at, row),
     aside: row.figures[asideColumn(table)] ? row.values[asideColumn(table)] : undefined,
     points: pointsOf(record, table, row),
   };

@@ -16,7 +16,7 @@ import { type SeriesBar, seriesBars, seriesBarsNote } from '../charts/series-bar
 import { SHADES_TITLE, shadeLabels } from '../charts/shades.ts';
 import { barKey, type TableBar } from '../charts/table-bars.ts';
 import { anchor, scrolling } from './section.ts';
-import { csvAttribute } from './table-csv.ts';
+import { csvAttribute, tableEntries } from './table-csv.ts';
 
 /** About one pixel, so that the smallest value still has a bar. */
 const MIN_BAR_SHARE = 0.003;
@@ -53,7 +53,7 @@ export function renderTable(table: ShownTable, bars: readonly TableBar[] = [], s
   const barred = heads.length > 1 && heads[barColumn] !== '' && `The bars show the column “${heads[barColumn]}”. `;
   const content = html`<table><thead>${renderColumnGroups(table)}<tr><td></td>${renderStrip(strips?.axis)}${head}</tr></thead><tbody>${body}</tbody></table>`;
   const caption = [barKey(table, bars), seriesBarsNote(table), captionWithNotes(table)].filter(Boolean).join(' ');
-  return html`<figure class="${kindOf(table)}"${csvAttribute(table)}><p class="caption"><b>${title}</b></p>${scrolling(title, content)}<figcaption data-bars="${barred}${barScaleSentence(barScale(table))}">${renderShadeKey(table)}${caption}</figcaption></figure>`;
+  return html`<figure class="${kindOf(table)}"${csvAttribute(tableEntries(table))}><p class="caption"><b>${title}</b></p>${scrolling(title, content)}<figcaption data-bars="${barred}${barScaleSentence(barScale(table))}">${renderShadeKey(table)}${caption}</figcaption></figure>`;
 }
 
 function kindOf(table: ShownTable): string {

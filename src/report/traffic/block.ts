@@ -1,7 +1,8 @@
 /** The part of a report that shows simulated cache-line transfers. */
 import { type Html, html } from '../../io/html/html.ts';
 import type { LabResult, TrafficDiagram } from '../../results/format/schema.ts';
-import { renderCurveFigure } from './curve-chart.ts';
+import { type DrawnCurves, drawCurves } from '../page/curves.ts';
+import { transferCurves } from './curve-chart.ts';
 import { colourClass, DIAGRAM_SHEET, diagramHeightPx, drawDiagram, lineNames } from './diagram.ts';
 import { countsText, legend, operationName, scaleText, textAlternative } from './wording.ts';
 
@@ -11,18 +12,20 @@ export const TRAFFIC_SHEETS = [DIAGRAM_SHEET, new URL('block.css', import.meta.u
 export function renderTraffic(record: LabResult): Html | false {
   const diagrams = record.traffic?.diagrams ?? [];
   if (diagrams.length === 0) return false;
-  const operation = operationName(record, diagrams[0]);
   const entries = legend(record, diagrams).map(
     ({ symbol, style, meaning }) => html`<span><span class="${style}">${symbol}</span> ${meaning}</span> `,
   );
-  const { mine = [] } = record.request.choice;
-  const ownCells = record.cells.filter(({ subject }) => mine.includes(subject)).map(({ id }) => id);
   return html`<div class="traffic">
 <p>${scaleText(diagrams[0])}</p>
 <p class="entries">${entries}</p>
 ${diagrams.map((diagram) => renderFigure(record, diagram, diagrams))}
-${renderCurveFigure(diagrams, operation, ownCells)}
+${drawTransferCurves(record)?.figure}
 </div>`;
+}
+
+export function drawTransferCurves(record: LabResult): DrawnCurves | null {
+  const curves = transferCurves(record, record.traffic?.diagrams ?? []);
+  return curves && drawCurves('transfer-curves', curves);
 }
 
 function renderFigure(record: LabResult, diagram: TrafficDiagram, all: readonly TrafficDiagram[]): Html {
@@ -31,7 +34,7 @@ function renderFigure(record: LabResult, diagram: TrafficDiagram, all: readonly 
     (line) => html`<span><b class="${colourClass(lineNames(all).indexOf(line))}">→</b> ${line}</span> `,
   );
   const counts = countsText(record, diagram);
-  return html`<figure>
+  return html`<figure data-title="Cache-line transfers of ${diagram.name}, simulated">
 <figcaption><p class="entries"><b>${diagram.name}</b> ${counts && html`<span>${counts}</span>`} ${lines}</p>
 <p>${diagram.caption}</p></figcaption>
 <svg height="${diagramHeightPx(diagram)}" role="img" aria-label="${textAlternative(diagram, operation)}">${drawDiagram(diagram, all)}</svg>

@@ -7,7 +7,7 @@ import { backendStyles } from '../../results/text/series-style.ts';
 import { type Comparison, compareCells, type Ratio } from '../../results/values/compare-cells.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 import { median } from '../../stats/median.ts';
-import { logAxis } from '../charts/axis.ts';
+import { logAxis, SPEEDUP } from '../charts/axis.ts';
 import { floorBand, verticalLine } from '../charts/options.ts';
 import { dotRows } from '../charts/row-chart.ts';
 import { type ChartSpec, noChart, type View } from '../charts/view.ts';
@@ -76,7 +76,7 @@ function chart(pairs: readonly Pair[], { floor }: SectionSummary): ChartSpec {
   return dotRows({
     names: pairs.map(({ name }) => name),
     datasets: backendStyles(['wasm']).map(({ style }) => ({ ...style, data })),
-    x: logAxis(Math.min(0.9, ...ends), Math.max(1.1, ...ends), { title }),
+    x: logAxis(Math.min(0.9, ...ends), Math.max(1.1, ...ends), { title, measure: SPEEDUP }),
     annotations: { floor: floorBand(floor.ratio, 'x'), even: verticalLine(1) },
   });
 }

@@ -10,7 +10,7 @@ import {
   type NoKnee,
 } from '../../results/values/batch-costs.ts';
 import { costBounds, lineStyle, sweptValues } from '../../results/values/series.ts';
-import { logAxis } from '../charts/axis.ts';
+import { logAxis, TIME } from '../charts/axis.ts';
 import { chartOptions } from '../charts/options.ts';
 import { withShownInterval } from '../charts/shown-summaries.ts';
 import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';
@@ -61,13 +61,15 @@ function chart(costs: readonly BatchCost[]): ChartSpec {
   const knees = costs.map((cost) => ({
     ...quietLine(cost),
     ...KNEE_STYLE,
+    name: cost.name,
+    xMeasure: { quantity: 'knee', unit: 'units per step' },
     data: kneeOf(cost, rowOf(byKnee.indexOf(cost))),
   }));
   const x = logAxis(first, last, {
     title: ['units per coordination step', 'curves: fit of a + b/k; marks below: knees'],
   });
   const marks = ks.map((value) => ({ value, label: String(value) }));
-  const y = logAxis(rowOf(costs.length - 1), Math.max(...ys), { title: 'ns per unit' });
+  const y = logAxis(rowOf(costs.length - 1), Math.max(...ys), { title: 'ns per unit', measure: TIME });
   const above = (y.marks as readonly { readonly value: number }[]).filter(({ value }) => value >= least);
   return {
     type: 'scatterWithErrorBars',

@@ -155,6 +155,7 @@ function ranges(contests: readonly Contest[], notes: readonly string[]): ChartSp
     datasets: [{ label: 'threads', data, backgroundColor: colour, borderColor: colour }],
     x: linearAxis(Math.max(...data.map(({ xMax }) => xMax)), {
       title: ['share over even share:', 'range and median', 'right: Jain’s index', ...notes],
+      measure: { quantity: 'median thread’s operations, with the range of all threads', unit: 'even shares' },
     }),
     annotations: { even: verticalLine(1) },
   });

@@ -66,7 +66,11 @@ function chart(points: readonly Point[]): ChartSpec {
     },
     options: chartOptions(
       sweptAxis(servers, 'servers'),
-      linearAxis(1.05 * most, { title: '% of requests', divisor: 0.01 }),
+      linearAxis(1.05 * most, {
+        title: '% of requests',
+        divisor: 0.01,
+        measure: { quantity: 'slow requests', unit: 'share' },
+      }),
       {},
       true,
     ),

@@ -85,7 +85,11 @@ function chart(shares: readonly Share[]): ChartSpec {
       borderColor: colour,
     };
   });
-  const x = linearAxis(1, { title: ['% of acquisitions that change hands'], divisor: 0.01 });
+  const x = linearAxis(1, {
+    title: ['% of acquisitions that change hands'],
+    divisor: 0.01,
+    measure: { quantity: 'handoffs', unit: 'share' },
+  });
   return dotRows({ names, datasets, x, annotations: rowBands(names.length), rowPx: 18 + 8 * series.length });
 }
 

@@ -126,14 +126,18 @@ function stacked(axis: Json, height: number): Json {
 function latencyAxis(points: readonly LoadPoint[], panel: Panel, floorNs: number | null = null): Json {
   const values = points.map((point) => panel.value(point) ?? point.p50Ns).concat(floorNs ?? []);
   const [least, most] = [Math.min(...values) / 1.5, Math.max(...values) * 1.5];
-  const axis = logAxis(least, most, { title: `${panel.title} latency` });
+  const axis = logAxis(least, most, {
+    title: `${panel.title} latency`,
+    measure: { quantity: `${panel.title} latency`, unit: 'ns' },
+  });
   const marks = axis.marks.map(({ value }) => ({ value, label: exactDuration(value) }));
   return { ...axis, max: axis.max * (most / least) ** 0.12, marks };
 }
 
 function cpuAxis(): Json {
   const marks = [0, 0.5, 1].map((value) => ({ value, label: percent(value) }));
-  return { type: 'linear', min: 0, max: 1.25, title: { display: true, text: CPU.title }, marks };
+  const measure = { quantity: CPU.title, unit: 'share' };
+  return { type: 'linear', min: 0, max: 1.25, title: { display: true, text: CPU.title }, marks, measure };
 }
 
 function rows(points: readonly LoadPoint[], section: Section): ChartSpec {
@@ -152,7 +156,12 @@ function rows(points: readonly LoadPoint[], section: Section): ChartSpec {
   const [{ floorNs }] = points;
   const values = datasets.flatMap(({ data }) => data.map(({ x }) => x)).concat(floorNs ?? []);
   const annotations = floorNs === null ? {} : { floor: verticalLine(floorNs) };
-  return dotRows({ names, datasets, annotations, x: costAxis(values, { title: 'of latency' }) });
+  return dotRows({
+    names,
+    datasets,
+    annotations,
+    x: costAxis(values, { title: 'of latency', measure: { quantity: 'latency', unit: 'ns' } }),
+  });
 }
 
 function nameOf({ name, row }: LoadPoint, section: Section): string {

@@ -81,7 +81,11 @@ function chart(losses: readonly Loss[], simulated: boolean): ChartSpec {
   }));
   const most = Math.max(0.0001, ...losses.map((loss) => loss.most));
   const title = ['% of additions lost', 'line: lowest to highest'];
-  return barRows({ names: losses.map(({ name }) => name), datasets, x: linearAxis(most, { title, divisor: 0.01 }) });
+  return barRows({
+    names: losses.map(({ name }) => name),
+    datasets,
+    x: linearAxis(most, { title, divisor: 0.01, measure: { quantity: 'lost additions', unit: 'share' } }),
+  });
 }
 
 function bar({ name, share, least, most }: Loss): Record<string, unknown> {

@@ -27,7 +27,10 @@ export default {
       chart: barRows({
         names: bars.map(({ name }) => name),
         datasets: [{ label: 'messages', data, backgroundColor: seriesColour(0), borderColor: seriesColour(0) }],
-        x: linearAxis(MARGIN * last.count, { title: 'messages per operation' }),
+        x: linearAxis(MARGIN * last.count, {
+          title: 'messages per operation',
+          measure: { quantity: 'messages', unit: 'per operation' },
+        }),
       }),
       table: { head: ['', 'messages per operation'], rows: bars.map(({ name, text }) => [name, text]) },
     };

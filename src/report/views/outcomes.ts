@@ -77,7 +77,14 @@ function chart(seen: readonly Reordered[]): ChartSpec {
     (share) => share * PER_MILLION,
   );
   const names = seen.map(({ name, outcome }) => withDetails(name, [outcome.name]));
-  return dotRows({ names, datasets, x: logAxis(least, most, { title: 'per million outcomes' }) });
+  return dotRows({
+    names,
+    datasets,
+    x: logAxis(least, most, {
+      title: 'per million outcomes',
+      measure: { quantity: 'reorderings', unit: 'per million' },
+    }),
+  });
 }
 
 function dot({ name, outcome }: Reordered, { estimate, low, high }: Interval, y: number): Record<string, unknown> {

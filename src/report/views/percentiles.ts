@@ -64,7 +64,7 @@ function chart(lines: readonly Line[], notes: readonly string[]): ChartSpec {
   const x = { ...logAxis(1, most, { title: ['percentile', omission] }), marks };
   const y = costAxis(
     lines.flatMap(({ latency }) => [latency.at(0), latency.at(1)]),
-    { title: notes.join(', ') },
+    { title: notes.join(', '), measure: { quantity: 'latency', unit: 'ns' } },
   );
   return {
     type: 'scatter',

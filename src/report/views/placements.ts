@@ -11,7 +11,7 @@ import { sectionScale } from '../../results/text/section-scale.ts';
 import type { Ratio } from '../../results/values/compare-cells.ts';
 import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
 import { coefficientOfVariation } from '../../stats/coefficient-of-variation.ts';
-import { logAxis } from '../charts/axis.ts';
+import { logAxis, SPEEDUP } from '../charts/axis.ts';
 import { greatest } from '../charts/extremes.ts';
 import { verticalLine } from '../charts/options.ts';
 import { dotRows } from '../charts/row-chart.ts';
@@ -135,7 +135,10 @@ function chart(placed: readonly Placed[], notes: readonly string[]): ChartSpec {
   return dotRows({
     names: placed.map(({ name }) => name),
     datasets,
-    x: logAxis(Math.min(0.9, ...ends), Math.max(1.1, ...ends), { title: ['speed over pinned', ...notes] }),
+    x: logAxis(Math.min(0.9, ...ends), Math.max(1.1, ...ends), {
+      title: ['speed over pinned', ...notes],
+      measure: SPEEDUP,
+    }),
     annotations: { pinned: verticalLine(1) },
     legend: true,
   });

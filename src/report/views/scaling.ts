@@ -7,37 +7,25 @@
 import { counted } from '../../io/counted.ts';
 import { CI, formatInterval, OF_RATIO, type Scale, scaleFor, significant, times } from '../../io/quantity.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
-import { sharedTraits } from '../../results/text/cell-name.ts';
 import { paramText } from '../../results/text/param-text.ts';
 import { spanOf } from '../../results/text/placement-span.ts';
 import { withDetails } from '../../results/text/row-label.ts';
 import { subjectName } from '../../results/text/subject-name.ts';
 import type { Ratio } from '../../results/values/compare-cells.ts';
 import { LAW_COLUMNS, lawLines, lawSentence, lawTexts, scalingLaws } from '../../results/values/scaling-laws.ts';
-import {
-  costBounds,
-  lineStyle,
-  MIN_CURVE_POINTS,
-  type Series,
-  type SweptRow,
-  seriesOf,
-  sweptValues,
-} from '../../results/values/series.ts';
+import { MIN_CURVE_POINTS, type Series, type SweptRow, seriesOf, sweptValues } from '../../results/values/series.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
-import { landmarkOf } from '../../results/values/thread-landmarks.ts';
 import { usableCpus } from '../../results/values/usable-cpus.ts';
 import { median } from '../../stats/median.ts';
 import type { ScalingFit } from '../../stats/scaling-fit.ts';
-import { logAxis } from '../charts/axis.ts';
+import { type Guide, idealLine, limitLine } from '../charts/curves.ts';
+import { isControlSeries, sectionCurves, speedupsOver, throughputs } from '../charts/section-curves.ts';
 import { shownRatio } from '../charts/shown-summaries.ts';
-import { type Boundary, idealLine, threadChart } from '../charts/thread-chart.ts';
 import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';
 
 interface Point {
   readonly threads: number;
   readonly row: SweptRow;
-  /** The part of the machine that ends here. */
-  readonly landmark: string | undefined;
   /** Operations per second. */
   readonly rate: number;
   /** Over one thread of the same series; `null` where that is unknown. */
@@ -82,7 +70,7 @@ export default {
     const law = fitted?.fit ? ` ${lawSentence(fitted.series.name, fitted.fit)}${placementCaveat(fitted, record)}` : '';
     return {
       sentence: `All threads together, with ${counted(frame.cpus, 'CPU')} available; higher is better.${law}`,
-      chart: chart(...drawnPart(lines, frame, record), sharedTraits(summary)),
+      chart: chart(record, summary, ...drawnPart(lines, frame, record)),
       table: table(lines, frame),
     };
   },
@@ -100,7 +88,7 @@ function placementCaveat({ points, fit }: Line, record: LabResult): string {
 export function throughputChart(record: LabResult, summary: SectionSummary): ChartSpec | null {
   const scaling = scalingOf(record, summary);
   if (scaling === null) return null;
-  return chart(...drawnPart(scaling.lines, { ...scaling.frame, reference: null }, record), sharedTraits(summary));
+  return chart(record, summary, ...drawnPart(scaling.lines, { ...scaling.frame, reference: null }, record));
 }
 
 /** More threads than CPUs would flatten a whole curve, so only the table has them, unless the user has chosen the counts. */
@@ -134,13 +122,12 @@ function lineOf(series: Series, record: LabResult): Line {
     return {
       threads: row.x,
       row,
-      landmark: landmarkOf(row.cell, record),
       rate: 1e9 / row.perOpNs,
       speedup: row === single ? itself : ratio,
     };
   });
   const cells = series.rows.map(({ cell }) => cell);
-  const isControl = record.subjects.some(({ name, facts }) => name === cells[0].subject && facts.control !== undefined);
+  const isControl = isControlSeries(record, series);
   const fit = isControl ? null : scalingLaws(cells, record);
   // Contention is a share of the work, so a fit above 100 % has no meaning.
   const isMeaningful = fit !== null && fit.sigma.estimate <= 1 && fit.maxResidual <= MAX_RESIDUAL;
@@ -163,50 +150,19 @@ function at({ points }: Line, threads: number | null): Point | undefined {
   return points.find((point) => point.threads === threads);
 }
 
-function rateText(rate: number, { unit, divisor }: Scale): string {
-  return `${significant(rate / divisor)} ${unit}`;
-}
-
-function chart(lines: readonly Line[], frame: Frame, notes: readonly string[]): ChartSpec {
-  const { counts, cpus, reference, scale } = frame;
-  const datasets = lines.map((line) => ({
-    ...lineStyle(line.series),
-    ...(line.isControl && { ...CONTROL, label: withDetails(line.series.name, ['control']) }),
-    ...(drawnFit(line, frame) && { showLine: false }),
-    data: line.points.map((point) => dot(point, line.series.name, frame)),
-  }));
+function chart(record: LabResult, summary: SectionSummary, lines: readonly Line[], frame: Frame): ChartSpec {
+  const { counts, cpus, reference } = frame;
+  const series = lines.map((line) => ({ ...line.series, rows: line.points.map(({ row }) => row) }));
   const most = Math.min(cpus, counts[counts.length - 1]);
-  const ideal = reference && most > 1 ? [idealLine(1, most), ...serialLine(lines, most)] : [];
-  const curves = lines.flatMap((line) => {
-    const fit = drawnFit(line, frame);
-    return fit === null ? [] : lawLines(fit, line.series, reference?.rate ?? 1);
-  });
-  const ys = datasets.flatMap(({ data }) => data.flatMap(({ yMin, yMax }) => [yMin, yMax]));
-  const title = [reference ? `speedup over ${referenceName(reference)}` : scale.unit, ...notes].join(' ');
-  const y = logAxis(Math.min(...ys), Math.max(...ys, ...ideal.map(() => most)), {
-    title,
-    divisor: reference ? 1 : scale.divisor,
-    captioned: true,
-  });
-  return threadChart({
-    datasets: [...datasets, ...curves, ...ideal],
-    counts,
-    y,
-    boundaries: boundaries(lines, frame),
-    hasLegend: true,
-    heightPx: 420,
-  });
-}
-
-/** Returns where the fast cores, a socket, all cores and the CPUs end. */
-function boundaries(lines: readonly Line[], { counts, cpus }: Frame): Boundary[] {
-  const landmarks = lines
-    .flatMap(({ points }) => points)
-    .flatMap(({ threads, landmark }) =>
-      landmark !== undefined && threads < cpus ? { count: threads, name: landmark } : [],
-    );
-  const hasAllCpus = cpus >= counts[0] && cpus <= counts[counts.length - 1];
-  return hasAllCpus ? [...landmarks, { count: cpus, name: 'all CPUs' }] : landmarks;
+  const limits = reference && most > 1 ? [idealLine(1, most), ...serialLine(lines, most)] : [];
+  const fits = lines.map((line) => drawnFit(line, frame));
+  // Throughputs are drawn in millions per second.
+  const laws = fits.flatMap((fit, at) => (fit === null ? [] : lawLines(fit, series[at], reference?.rate ?? 1e6)));
+  const values = reference
+    ? speedupsOver(referenceName(reference), ({ perOpNs }) => reference.row.perOpNs / perOpNs)
+    : throughputs(series);
+  const fitted = series.filter((_, at) => fits[at] !== null);
+  return sectionCurves(record, summary, { series, values, guides: [...laws, ...limits], fitted });
 }
 
 /** A law is fitted only to equal cores. A speedup that goes beyond them joins its points instead, to show the bend. */
@@ -219,20 +175,8 @@ function referenceName({ row }: Point): string {
   return withDetails(subjectName(row.cell.subject), [threadsText(1)]);
 }
 
-function dot({ threads, row, rate }: Point, name: string, { reference, scale }: Frame) {
-  const text = `${withDetails(name, [threadsText(threads)])}: ${rateText(rate, scale)}`;
-  if (reference === null) {
-    const [least, most] = costBounds(row);
-    return { x: threads, y: rate, yMin: 1e9 / most, yMax: 1e9 / least, text };
-  }
-  const y = rate / reference.rate;
-  return { x: threads, y, yMin: row.ratio?.low ?? y, yMax: row.ratio?.high ?? y, text: `${text}, ${times(y)}` };
-}
-
-const CONTROL = { series: undefined, borderColor: 'var(--muted)', backgroundColor: 'var(--paper)', borderWidth: 1.25 };
-
 /** Amdahl's law for the part of a job that was measured to be serial, if one was: of the line with the smallest. */
-function serialLine(lines: readonly Line[], most: number): Record<string, unknown>[] {
+function serialLine(lines: readonly Line[], most: number): Guide[] {
   const shares = lines.flatMap((line) => (line.isControl ? [] : serialShare(at(line, 1)?.row.cell)));
   if (shares.length === 0) return [];
   const serial = Math.min(...shares);
@@ -241,10 +185,7 @@ function serialLine(lines: readonly Line[], most: number): Record<string, unknow
     const threads = most ** (bend / BENDS);
     return { x: threads, y: 1 / (serial + (1 - serial) / threads) };
   });
-  const style = { borderColor: 'var(--muted)', borderDash: [1, 3], borderWidth: 1.5, pointStyle: 'line' };
-  return [
-    { type: 'line', label: `Amdahl’s ceiling: ${significant(100 * serial)} % of the job is serial`, data, ...style },
-  ];
+  return [limitLine(['Amdahl’s ceiling', `(${significant(100 * serial)} % serial)`], data, [1, 3])];
 }
 
 const BENDS = 16;

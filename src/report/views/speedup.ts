@@ -2,18 +2,17 @@
 import { CI, ratioText, times } from '../../io/quantity.ts';
 import { paramText } from '../../results/text/param-text.ts';
 import { withDetails } from '../../results/text/row-label.ts';
-import { lineStyle, seriesOf, sweptValues } from '../../results/values/series.ts';
-import { logAxis, sweptAxis } from '../charts/axis.ts';
+import { seriesOf, sweptValues } from '../../results/values/series.ts';
+import { labelLines } from '../charts/axis.ts';
+import { idealLine, limitLine } from '../charts/curves.ts';
 import { greatest } from '../charts/extremes.ts';
-import { chartOptions } from '../charts/options.ts';
+import { sectionCurves, speedupsOver } from '../charts/section-curves.ts';
 import { noChart, type View } from '../charts/view.ts';
-
-const GUIDE = { type: 'line', borderColor: 'var(--muted)', borderWidth: 1, pointStyle: 'line' };
 
 export default {
   name: 'speedup',
   title: 'Speedup',
-  build(_record, section, summary) {
+  build(record, section, summary) {
     const { baseline } = summary;
     if (section.x !== 'threads' || baseline === null) return noChart('there is no baseline for a sweep of threads');
     const lines = seriesOf({ ...summary, rows: summary.rows.filter((row) => row !== baseline) })
@@ -27,34 +26,20 @@ export default {
     if (lines.length === 0) return noChart('no case can be compared with the baseline');
     const counts = [...new Set([1, ...sweptValues(lines.map(({ series }) => series))])];
     const most = Math.max(2, ...counts);
-    const datasets = lines.map(({ series, points }) => ({
-      ...lineStyle(series),
-      data: points.map(({ x, name, ratio: { estimate: y, low, high }, ratio }) => ({
-        x,
-        y,
-        yMin: low ?? y,
-        yMax: high ?? y,
-        text: `${name}: ${ratioText(ratio)}`,
-      })),
+    const series = lines.map((line) => ({
+      ...line.series,
+      rows: line.series.rows.filter(({ ratio }) => ratio !== null),
     }));
-    const guides = [
-      { ...GUIDE, label: baseline.label, borderWidth: 2, data: [1, most].map((x) => ({ x, y: 1 })) },
-      { ...GUIDE, label: 'ideal', borderDash: [3, 4], data: [1, most].map((x) => ({ x, y: x })) },
-    ];
-    const ys = [1, most, ...datasets.flatMap(({ data }) => data.flatMap(({ yMin, yMax }) => [yMin, yMax]))];
-    const y = logAxis(Math.min(...ys), Math.max(...ys), { title: `speedup over ${baseline.label}` });
+    const values = speedupsOver(baseline.label, ({ ratio }) => Number(ratio?.estimate));
+    const even = [1, most].map((x) => ({ x, y: 1 }));
+    const guides = [limitLine(labelLines(baseline.label), even, []), idealLine(1, most)];
     const best = greatest(
       lines.flatMap(({ points }) => points),
       ({ ratio }) => ratio.estimate,
     );
     return {
       sentence: `The highest speedup here is ${times(best.ratio.estimate)}, by ${best.name}.`,
-      chart: {
-        type: 'scatterWithErrorBars',
-        heightPx: 360,
-        data: { datasets: [...datasets, ...guides] },
-        options: chartOptions(sweptAxis([...new Set([...counts, most])], 'threads'), y, {}, true),
-      },
+      chart: sectionCurves(record, summary, { series, values, guides }),
       table: {
         head: [`speedup over ${baseline.label} (${CI})`, ...counts.map((count) => paramText('threads', count))],
         rows: lines.map(({ series, points }) => [

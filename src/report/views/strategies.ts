@@ -6,6 +6,7 @@ import { operationName } from '../../results/text/operation-name.ts';
 import { sectionScale } from '../../results/text/section-scale.ts';
 import { algorithmColour, backendName } from '../../results/text/series-style.ts';
 import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
+import { TIME } from '../charts/axis.ts';
 import { type Bar, groupedBars } from '../charts/grouped-bars.ts';
 import { type ChartSpec, noChart, type View } from '../charts/view.ts';
 
@@ -80,6 +81,7 @@ function chart(summary: SectionSummary, scored: readonly SummaryRow[], controls:
     names: [...byName.keys()],
     series,
     scale,
+    measure: isTime ? TIME : { quantity: 'throughput', unit: `${metric.ops ?? 'ops'}/s` },
     title,
     baseline: hasLine ? baseline.median : null,
   });

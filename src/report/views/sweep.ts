@@ -1,17 +1,21 @@
 /** How the cost of one operation depends on the swept parameter, with the law y = a + b/k where the section states it. */
 
 import { percent, significant } from '../../io/quantity.ts';
+import type { LabResult } from '../../results/format/schema.ts';
 import { operationName } from '../../results/text/operation-name.ts';
 import { paramWords } from '../../results/text/param-text.ts';
 import { algorithmColour, seriesDash } from '../../results/text/series-style.ts';
 import { fitLine } from '../../results/values/inverse-law.ts';
 import { resamplingOf } from '../../results/values/resampling.ts';
 import { type Series, seriesOf, sweptValues } from '../../results/values/series.ts';
+import type { SectionSummary } from '../../results/values/summary.ts';
+import { sumsThreads } from '../../results/values/thread-shares.ts';
 import type { BootstrapOptions } from '../../stats/bootstrap.ts';
 import type { InverseFit } from '../../stats/inverse-fit.ts';
+import { sectionCurves, throughputs, timesPer } from '../charts/section-curves.ts';
 import { withShownInterval } from '../charts/shown-summaries.ts';
 import { sweptChart, sweptTable } from '../charts/swept-chart.ts';
-import { noChart, type View } from '../charts/view.ts';
+import { noChart, type View, type ViewResult } from '../charts/view.ts';
 
 type Fits = ReadonlyMap<Series, InverseFit>;
 
@@ -22,6 +26,7 @@ export default {
   build(record, section, summary) {
     const series = seriesOf(summary, { withZero: !section.fitsInverseLaw });
     if (series.length === 0) return noChart('no parameter was swept');
+    if (section.x === 'threads') return threadSweep(record, summary, series);
     const fits = section.fitsInverseLaw ? fitsOf(series, resamplingOf(record)) : new Map();
     const curves = [...fits].map(([one, fit]) => curve(one, fit, sweptValues(series)));
     const notes = fits.size === 0 ? [] : ['curves: fit of a + b/k'];
@@ -33,6 +38,22 @@ export default {
     };
   },
 } satisfies View;
+
+/** It shows throughput if the run's tables do, or if the threads add up their operations. */
+function threadSweep(record: LabResult, summary: SectionSummary, series: readonly Series[]): ViewResult {
+  const cells = series.flatMap(({ rows }) => rows.map(({ cell }) => cell));
+  const figures = record.overview.tables.flatMap(({ rows }) => rows.flatMap((row) => row.figures));
+  const rated = new Set(figures.flatMap((figure) => (figure?.quantity === 'rate' ? figure.cells : [])));
+  const isThroughput = cells.some((cell) => rated.has(cell.id) || sumsThreads(cell));
+  const values = isThroughput ? throughputs(series) : timesPer(operationName(cells[0].metric));
+  return {
+    title: `${isThroughput ? 'Throughput' : 'Time'} by thread count`,
+    sentence: `The chart shows the ${values.title} for each thread count; ${isThroughput ? 'higher' : 'lower'} is better.`,
+    chart: sectionCurves(record, summary, { series, values }),
+    table: sweptTable(series, summary, { head: [], cells: () => [] }),
+    repeatsMeasurements: true,
+  };
+}
 
 function fitsOf(series: readonly Series[], options: BootstrapOptions): Fits {
   return new Map(

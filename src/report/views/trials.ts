@@ -75,7 +75,10 @@ function chart(dots: readonly Dot[], { floor }: SectionSummary): ChartSpec {
       })),
   }));
   const relatives = dots.map(({ relative }) => relative);
-  const y = logAxis(Math.min(0.8, ...relatives), Math.max(1.25, ...relatives), { title: 'speed over median' });
+  const y = logAxis(Math.min(0.8, ...relatives), Math.max(1.25, ...relatives), {
+    title: 'speed over median',
+    measure: { quantity: 'speed over median', unit: 'x' },
+  });
   const title = ['seconds since the first trial', `band: ±${percent(floor.ratio)}, treated as equal`];
   return {
     type: 'scatter',

@@ -84,13 +84,17 @@ function whole(value: number): string {
  *
  * @param one - the throughput that counts as 1.
  */
-export function lawLines({ law, range }: ScalingFit, series: Series, one: number): Record<string, unknown>[] {
+export function lawLines(
+  { law, range }: ScalingFit,
+  series: Series,
+  one: number,
+): { data: { x: number; y: number }[] }[] {
   const line = lineStyle(series);
   const ceiling = {
     borderWidth: 1,
     borderDash: [2, 4],
-    pointStyle: 'line',
     label: `Amdahl’s ceiling for ${series.name}`,
+    endLabel: ['Amdahl’s ceiling'],
   };
   const fitted = { ...line, legend: false, data: curve(law, range, one) };
   const contentionOnly = { ...law, kappa: 0 };
@@ -98,7 +102,7 @@ export function lawLines({ law, range }: ScalingFit, series: Series, one: number
   return [fitted, { ...line, ...ceiling, data: curve(contentionOnly, range, one) }];
 }
 
-/** A ceiling closer than this to the fitted curve is hidden by it, and would appear only in the legend. */
+/** A ceiling closer than this to the fitted curve is hidden by it. */
 const MIN_CEILING_RATIO = 1.05;
 const BENDS = 32;
 

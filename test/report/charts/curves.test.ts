@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
+import { TIME } from '../../../src/report/charts/axis.ts';
 import { type Curves, curveNotes, panelCharts, panelsPerRow } from '../../../src/report/charts/curves.ts';
 import { spreadLabels } from '../../../src/report/charts/end-labels.ts';
 import { groupedBars } from '../../../src/report/charts/grouped-bars.ts';
 import { prepareChart } from '../../../src/report/charts/prepare-chart.ts';
-import { chartCsv } from '../../../src/report/page/chart-csv.ts';
 
 type Options = {
-  scales: { x: object; y: { min: number; max: number } };
+  scales: { x: object; y: { min: number; max: number; marks: { value: number }[] } };
   plugins: { annotation: { annotations: object } };
 };
 
@@ -78,31 +78,40 @@ test.for([
 
 test('a legend leaves out a series that has no bar', () => {
   const series = [[{ name: 'tas', value: 5, low: null, high: null }], [null]].map((bars) => ({ style: {}, bars }));
-  const chart = groupedBars({ names: ['tas'], series, scale: { unit: 'ns', divisor: 1 }, title: [] });
+  const chart = groupedBars({ names: ['tas'], series, scale: { unit: 'ns', divisor: 1 }, measure: TIME, title: [] });
   const { options } = prepareChart({ ...chart }, () => '#000') as {
     options: { plugins: { legend: { labels: { filter(item: object): boolean } } } };
   };
   expect([0, 1].map((datasetIndex) => options.plugins.legend.labels.filter({ datasetIndex }))).toEqual([true, false]);
 });
 
-test('the CSV of a curve has every point of every panel, and no formula', () => {
-  const lines = chartCsv(panelCharts(machines, SIZE) as never).split('\n');
-  expect(lines[0]).toBe('series,threads,M/s,low,high,description');
-  expect(lines[2]).toMatch(/^laptop: tas,8,5,,,/);
-  expect(lines[4]).toMatch(/^server: =mine,88,0.25,,,'=mine/);
+test.for([
+  [0.43, 71],
+  [0.99, 1.01],
+  [0.0015, 240],
+])('the marks of the value axis enclose points from %f to %f', ([least, most]) => {
+  const panels = [{ title: '', lines: [line('tas', { 1: most, 8: least })], boundaries: [] }];
+  const [{ options }] = panelCharts({ ...machines, panels }, SIZE);
+  const { min, max, marks } = (options as unknown as Options).scales.y;
+  expect([min < least, max > most]).toEqual([true, true]);
+  expect(marks[0].value).toBeLessThanOrEqual(1.03 * least);
+  expect(1.03 * marks.at(-1)!.value).toBeGreaterThanOrEqual(most);
 });
 
-test('the CSV of bars is in the unit of their axis, and a bar without a value has none', () => {
-  const bars = [
-    { name: 'fast', value: 2e6, low: 1e6, high: 3e6 },
-    { name: 'broken', value: null, word: 'failed', why: 'It lost an item.' },
-  ];
-  const scale = { unit: 'M items/s', divisor: 1e6 };
-  const chart = groupedBars({ names: ['fast', 'broken'], series: [{ style: {}, bars }], scale, title: [scale.unit] });
-  const lines = chartCsv([chart as never]).split('\n');
-  expect(lines.slice(0, 3).map((text) => text.split(',').slice(1, 5))).toEqual([
-    ['M items/s', 'row', 'low', 'high'],
-    ['2', 'fast', '1', '3'],
-    ['', 'broken', '', ''],
+test('a count of zero is on the axis', () => {
+  const panels = [{ title: '', lines: [line('per-thread', { 2: 0, 8: 0 }, '')], boundaries: [] }];
+  const [{ options }] = panelCharts({ ...machines, areCounts: true, panels }, SIZE);
+  expect((options as unknown as Options).scales.y).toMatchObject({ type: 'linear', min: 0 });
+});
+
+test('no line hides another: the thick one lies lowest, and each above it has longer gaps', () => {
+  const equal = ['a', 'b', 'c'].map((name) => ({ ...line(name, { 1: 50, 2: 20 }), isEmphasized: name === 'a' }));
+  const panels = [{ title: '', lines: [...equal, line('apart', { 1: 50, 2: 5 })], boundaries: [] }];
+  const [{ data }] = panelCharts({ ...machines, panels }, SIZE);
+  expect(data.datasets.map(({ label, borderDash }) => [label, borderDash])).toEqual([
+    ['b', [5, 10]],
+    ['c', [10, 5]],
+    ['apart', []],
+    ['a', []],
   ]);
 });

@@ -49,7 +49,7 @@ test('scaling: throughput without an ideal line where threads contend, and a mar
     'shared in JavaScript',
   ]);
   for (const { data } of datasets) expect(data.map(({ x }) => x)).toEqual(COUNTS);
-  expect(Number(datasets[0].data[2].y) / 190e6).toBeCloseTo(1, 1);
+  expect(Number(datasets[0].data[2].y) / 190).toBeCloseTo(1, 1);
   expect(chart?.options).toMatchObject({ plugins: { annotation: { annotations: { 'all CPUs': { xMin: 4 } } } } });
   expect(chart?.options).toMatchObject({
     scales: { x: { marks: COUNTS.map((value) => ({ value, label: `${value}` })) } },
@@ -81,8 +81,8 @@ test('scaling: absolute throughput and no ideal line where a line has no point f
     (cell) => cell.threads > 1 || cell.subject === 'shared' || cell.backend === 'js',
   );
   expect(datasets).toHaveLength(3);
-  expect(Number(datasets[0].data[0].y)).toBeGreaterThan(90e6);
-  expect(chart?.options).toMatchObject({ scales: { y: { title: { text: 'M additions/s' } } } });
+  expect(Number(datasets[0].data[0].y)).toBeGreaterThan(90);
+  expect(chart?.options).toMatchObject({ scales: { y: { title: { text: 'additions per second' } } } });
   expect(table?.rows[0].slice(-2)).toEqual(['–', '–']);
 });
 
@@ -94,8 +94,8 @@ test('scaling: CPUs beyond the sweep are neither marked nor exceeded', async () 
 
 test('throughput: the same lines in absolute terms', async () => {
   const { chart, datasets } = await build('throughput', recordOf(cells(), { x: 'threads', views: ['throughput'] }));
-  expect(chart?.options).toMatchObject({ scales: { y: { title: { text: 'M additions/s' } } } });
-  expect(Number(datasets[0].data[0].y)).toBeGreaterThan(1e6);
+  expect(chart?.options).toMatchObject({ scales: { y: { title: { text: 'additions per second' } } } });
+  expect(Number(datasets[0].data[0].y) / 50).toBeCloseTo(1, 1);
 });
 
 test('throughput: fewer than four numbers of threads are bars, not a curve', async () => {
@@ -118,6 +118,6 @@ test('scaling: Amdahl’s ceiling where the serial part of the jobs was measured
   }));
   const { datasets } = await divided(4, withSerialPart);
   const ceiling = datasets.at(-1);
-  expect(ceiling?.label).toBe('Amdahl’s ceiling: 20.0 % of the job is serial');
+  expect(ceiling?.label).toBe('Amdahl’s ceiling (20.0 % serial)');
   expect(ceiling?.data.at(-1)).toEqual({ x: 4, y: 1 / (0.2 + 0.8 / 4) });
 });
