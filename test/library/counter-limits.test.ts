@@ -1,7 +1,7 @@
 /** A counter is exact at the edges of 32 bits and up to ±2⁵³, and says so when it cannot be. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { counter } from '../../src/library/index.ts';
+import { barrier, counter } from '../../src/library/index.ts';
 import { inWorker } from './in-worker.ts';
 
 const MAX_EXACT = 2 ** 53;
@@ -30,6 +30,20 @@ describe.for(['per-thread', 'fetch-add', 'striped'])('with %s', (algorithm) => {
     expect(count.value).toBe(sign * MAX_EXACT);
     count.add(sign);
     expect(() => count.value).toThrow(expect.objectContaining({ code: 'ERR_CROSSCORE_OUT_OF_RANGE' }));
+  });
+
+  test('threads that all have their seats before any of them adds much stay exact', async () => {
+    const count = counter({ threads: 3, algorithm });
+    const seated = barrier(3);
+    const addInWorker = () =>
+      inWorker({ count, seated }, (shared, { open }) => {
+        const own = open(shared.count);
+        own.add(1);
+        open(shared.seated).wait();
+        for (let time = 0; time < 1000; time++) own.add(2 ** 20);
+      });
+    await Promise.all([addInWorker(), addInWorker(), addInWorker()]);
+    expect(count.value).toBe(3 + 3000 * 2 ** 20);
   });
 
   test.for([1, -1])('small additions of three threads add up beyond %i × 2^31', async (sign) => {

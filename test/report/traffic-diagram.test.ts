@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
+import { panelCharts } from '../../src/report/charts/curves.ts';
 import { chartEntries } from '../../src/report/page/chart-entries.ts';
-import { drawTransferCurves, renderTraffic } from '../../src/report/traffic/block.ts';
+import { renderTraffic } from '../../src/report/traffic/block.ts';
+import { transferCurves } from '../../src/report/traffic/curve-chart.ts';
 import type { TrafficDiagram } from '../../src/results/format/schema.ts';
 import { upgradeRun } from '../../src/results/format/upgrade-run.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
@@ -46,8 +48,10 @@ function render(...example: Parameters<typeof runWith>): string {
 
 test('the transfers by thread count are a simulated curve, in which the user’s own algorithm stands out', () => {
   const curve = [{ threads: 8, transfers: 12.345, atomicWrites: 1, ns: 50 }];
-  const chartWith = (mine: string[]) =>
-    drawTransferCurves(runWith('locks', 'ticket', {}, { curve }, mine))!.charts[0].result.chart!;
+  const chartWith = (mine: string[]) => {
+    const run = runWith('locks', 'ticket', {}, { curve }, mine);
+    return panelCharts(transferCurves(run, run.traffic!.diagrams)!, { heightPx: 300 })[0];
+  };
   expect(chartEntries(chartWith([])).at(-1)).toMatchObject({
     x: 8,
     value: 12.345,

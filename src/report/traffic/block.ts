@@ -1,15 +1,13 @@
 /** The part of a report that shows simulated cache-line transfers. */
 import { type Html, html } from '../../io/html/html.ts';
 import type { LabResult, TrafficDiagram } from '../../results/format/schema.ts';
-import { type DrawnCurves, drawCurves } from '../page/curves.ts';
-import { transferCurves } from './curve-chart.ts';
 import { colourClass, DIAGRAM_SHEET, diagramHeightPx, drawDiagram, lineNames } from './diagram.ts';
 import { countsText, legend, operationName, scaleText, textAlternative } from './wording.ts';
 
 export const TRAFFIC_SHEETS = [DIAGRAM_SHEET, new URL('block.css', import.meta.url)];
 
-/** Returns `false` for a run without diagrams. */
-export function renderTraffic(record: LabResult): Html | false {
+/** Returns `false` for a run without diagrams. @param chart - it follows them. */
+export function renderTraffic(record: LabResult, chart?: Html): Html | false {
   const diagrams = record.traffic?.diagrams ?? [];
   if (diagrams.length === 0) return false;
   const entries = legend(record, diagrams).map(
@@ -19,13 +17,8 @@ export function renderTraffic(record: LabResult): Html | false {
 <p>${scaleText(diagrams[0])}</p>
 <p class="entries">${entries}</p>
 ${diagrams.map((diagram) => renderFigure(record, diagram, diagrams))}
-${drawTransferCurves(record)?.figure}
+${chart}
 </div>`;
-}
-
-export function drawTransferCurves(record: LabResult): DrawnCurves | null {
-  const curves = transferCurves(record, record.traffic?.diagrams ?? []);
-  return curves && drawCurves('transfer-curves', curves);
 }
 
 function renderFigure(record: LabResult, diagram: TrafficDiagram, all: readonly TrafficDiagram[]): Html {
