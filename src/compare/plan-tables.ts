@@ -140,7 +140,7 @@ export function sweptName(row: Candidate): string {
 }
 
 /** Where in the section's sweep a case is; `null` without a sweep. */
-export function pointOf({ section, x, role, occurrences }: Candidate): string | null {
+function pointOf({ section, x, role, occurrences }: Candidate): string | null {
   if (x === null || section.x === null) return null;
   const all = occurrences.flat();
   const isByRole = section.x === 'threads' && (differInThreads(occurrences) || !all.every((one) => isIn(section, one)));
@@ -148,7 +148,7 @@ export function pointOf({ section, x, role, occurrences }: Candidate): string | 
 }
 
 /** False for a cell that its run keeps apart from the section's curve, because it ran on two CPUs only. */
-export function isIn(section: Section, { cell, record }: Occurrence): boolean {
+function isIn(section: Section, { cell, record }: Occurrence): boolean {
   return !partOf(section, record)?.cells.includes(cell.id);
 }
 

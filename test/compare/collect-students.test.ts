@@ -140,6 +140,8 @@ test('runs with different labels are never averaged, and a row says how many run
     ['anna', '2'],
     ['anna (tuned)', '1'],
   ]);
+  const own = { 'ben/a.json': labelled('a', 'ben'), 'ben/b.json': labelled('b', null) };
+  expect(namesIn(await collectFolder(folderWith(own)))).toEqual(['ben', 'ben (no label)']);
 });
 
 test.each([

@@ -14,9 +14,12 @@ interface Machine {
 
 /** Returns each student's name, with the label if it differs. A student's machines with one label also get their CPU or file. */
 export function machineNames(machines: readonly Machine[]): string[] {
-  const names = machines.map(({ student, machine: { label } }) =>
-    label === null || label.toLowerCase() === student.toLowerCase() ? student : `${student} (${label})`,
-  );
+  const hasOwnName = ({ student, machine }: Machine): boolean => machine.label?.toLowerCase() === student.toLowerCase();
+  const selfLabelled = new Set(machines.filter(hasOwnName).map(({ student }) => student));
+  const names = machines.map((row) => {
+    const label = row.machine.label ?? (selfLabelled.has(row.student) ? 'no label' : null);
+    return label === null || hasOwnName(row) ? row.student : `${row.student} (${label})`;
+  });
   for (const own of Map.groupBy(machines.keys(), (at) => names[at]).values()) {
     if (own.length === 1) continue;
     const details = distinctNames(

@@ -37,7 +37,7 @@ const RUNS: MachineColumn = {
 };
 
 export function timesTable({ title, columns }: ColumnGroup, machines: readonly Machine[]): TimesTable {
-  const all = [...(hasRoundTrips(machines) ? [ROUND_TRIPS] : []), CPUS, RUNS, ...columns.map(timeColumn)];
+  const all = [...(hasRoundTrips(machines) ? [ROUND_TRIPS] : []), CPUS, ...columns.map(timeColumn), RUNS];
   const names = machines.map((machine) => ({ name: markedName(machine) }));
   const shown = all.map(({ head, textOf }): ColumnValues => {
     return { head, values: machines.map(textOf).map((text) => (text === null ? null : { text })) };

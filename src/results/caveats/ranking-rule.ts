@@ -55,11 +55,6 @@ export function isControl({ subject }: Cell, { subjects }: Pick<LabResult, 'subj
   return subjects.some(({ name, facts }) => name === subject && Object.hasOwn(facts, 'control'));
 }
 
-/** A ring that publishes several items at once pays for its speed with latency, so it is never called fastest without that. */
-export function rankedName(cell: Cell, record: Pick<LabResult, 'subjects'>): string {
-  return withholdsItems(cell, record) ? `${cell.subject} (withholds items)` : cell.subject;
-}
-
 export function withholdsItems({ subject }: Cell, { subjects }: Pick<LabResult, 'subjects'>): boolean {
   return subjects.some(({ name, facts }) => name === subject && facts.publishes === 'several');
 }
