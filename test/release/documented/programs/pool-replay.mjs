@@ -14,6 +14,8 @@ await assert.rejects(tasks.run('exit', null));
 assert.equal(await workers.run(5, url), 15);
 await workers.close();
 
-const threads = await team('data:text/javascript,export const count = (from, to) => to - from', { closeTimeoutMs: 1000 });
+const threads = await team('data:text/javascript,export const count = (from, to) => to - from', {
+  closeTimeoutMs: 1000,
+});
 assert.equal(threads.sum('count', 10), 10);
 await threads.close({ force: true });
