@@ -34,10 +34,13 @@ export interface Deletion {
   bundle(onReach?: () => void): Bundle;
 }
 
-/** @param files - those in which to look. The pool and the team have entries and scenarios of their own. */
+/**
+ * @param files - those in which to look. The pool and the team have entries and scenarios of their own, and
+ *   test/library/program-end.test.ts ends their threads.
+ */
 export async function findDeletions(
   entry = HANDLES,
-  files = /^src\/library\/(?!pool|team|memory|cgroups)/,
+  files = /^src\/library\/(?!pool|team|threads\/end-link|memory|cgroups)/,
 ): Promise<Deletion[]> {
   const sites: Omit<Deletion, 'bundle'>[] = [];
   const policies = new Set<AnyNode>();
