@@ -79,6 +79,14 @@ describe('the first finding of the lock lab', () => {
     );
   });
 
+  test('gives the largest share of handoffs if several locks pay that price', () => {
+    const shares: Record<string, number> = { futex: 0.002, adaptive: 0.04 };
+    const { record } = inventedScreen('locks', machine, timing, (run) =>
+      withFigures(run, ({ subject }) => ({ changedHands: shares[subject] ?? 0.9 })),
+    );
+    expect(record.headline).toMatch(/at most 4\.0 %/);
+  });
+
   test('gives the price of a lock that keeps its throughput by not changing hands', () => {
     const { record } = inventedScreen('locks', machine, timing, (run) =>
       withFigures(run, ({ subject }) => ({ changedHands: subject === 'futex' ? 0.002 : 0.9 })),
@@ -102,6 +110,15 @@ describe('a boundary', () => {
     findingsOn('locks', machine, timing)
       .map(findingText)
       .filter((text) => text.includes('socket'));
+
+  test('gets the estimate of a time’s growth, however wide its interval', () => {
+    const noise = (block: number) => [0.9, 1 / 0.9][block % 2];
+    const barriers = { ...SERVER, sections: ['own-cpu', 'scaling', 'episodes'] };
+    const findings = findingsOn('barriers', barriers, (name, _, span) =>
+      name === 'central' && span('package') > 1 ? { ns: 4000, noise } : 1000,
+    );
+    expect(findings.map(findingText).find((text) => text.includes('socket'))).toContain('central grows 4.0x');
+  });
 
   test('gets a finding if a curve bends there', () => {
     expect(aboutSockets((name, _, span) => (name === 'mcs' && span('package') > 1 ? 200 : 50))).toEqual([

@@ -80,3 +80,12 @@ test('a stored run whose section has moved to --thorough still gets today’s wo
   expect(record.sections.map(({ id }) => id)).toContain('map');
   expect(record.hasStoredText).toBeUndefined();
 });
+
+test('a row that is slow when far is fast at the other distance, if the run reports the far one', () => {
+  const machine = { shape: {}, sections: ['one-at-a-time'] };
+  const { record } = inventedScreen('ringbuf', machine, (name) => (name === 'spsc-cached' ? 25 : 100));
+  const values = [{ name: 'spsc-padded', slowdown: 3, isClear: true }];
+  const otherDistance = { roundTripNs: 70, headlineRatio: 4, effects: { values } };
+  const moved = { ...record, distance: { roundTripNs: 400 }, overview: { ...record.overview, otherDistance } };
+  expect(otherDistanceRatio(moved as unknown as LabResult)).toMatch(/closer together, spsc-padded was 3\.0x as fast/);
+});

@@ -46,6 +46,20 @@ describe.for(['per-thread', 'fetch-add', 'striped'])('with %s', (algorithm) => {
     expect(count.value).toBe(3 + 3000 * 2 ** 20);
   });
 
+  test('the checkpoints of the last of three threads count', async () => {
+    const count = counter({ threads: 3, algorithm });
+    const seated = barrier(3);
+    const addInWorker = () =>
+      inWorker({ count, seated }, (shared, { open }) => {
+        const own = open(shared.count);
+        own.add(1);
+        open(shared.seated).wait();
+        own.add(2 ** 40);
+      });
+    await Promise.all([addInWorker(), addInWorker(), addInWorker()]);
+    expect(count.value).toBe(3 + 3 * 2 ** 40);
+  });
+
   test.for([1, -1])('small additions of three threads add up beyond %i × 2^31', async (sign) => {
     const count = counter({ threads: 3, algorithm });
     const step = sign * 2 ** 20;

@@ -1,11 +1,14 @@
 /** The CSV files of a page hold the values behind its figures, each with its quantity and its unit. */
+
 import { parse } from 'csv-parse/sync';
 import { expect, test } from 'vitest';
+import { html } from '../../../src/io/html/html.ts';
 import { reconcluded } from '../../../src/lab/conclude/reconclude.ts';
 import { panelCharts } from '../../../src/report/charts/curves.ts';
 import { buildViews } from '../../../src/report/page/build-views.ts';
 import { chartEntries } from '../../../src/report/page/chart-entries.ts';
 import { type CsvEntry, figureCsv } from '../../../src/report/page/figure-csv.ts';
+import { renderNearAndFar } from '../../../src/report/page/near-and-far.ts';
 import { tableEntries } from '../../../src/report/page/table-csv.ts';
 import { tableCurves } from '../../../src/report/page/table-curves.ts';
 import type { LabResult } from '../../../src/results/format/schema.ts';
@@ -107,4 +110,11 @@ test('a simulation says so on each line, and a user’s text stays text', async 
   const [{ chart }] = await chartsOf({ ...locks, cells }, 'threads');
   const [entry] = chartEntries(chart);
   expect(linesOf([{ ...entry, row: '=mine' }])).toMatchObject([{ source: 'simulated', row: "'=mine" }]);
+});
+
+test('near and far each have their own value', () => {
+  const [near, far] = [20, 90].map((estimate) => ({ estimate, trials: [estimate, estimate] }));
+  const values = [{ name: 'tas', unit: 'ns', near, far, slowdown: 4.5, isClear: true }];
+  const page = html`${renderNearAndFar({ sentence: '', values }, [70, 400], { title: 'Locks' })}`.text;
+  expect(page).toMatch(/,tas,near,,time,20,,,ns,measured,\s+,tas,far,,time,90,,,ns,measured,/);
 });
