@@ -97,6 +97,6 @@ expectTypeOf<RecordOf<{ x: 'f32'; n: 'u64'; on: 'boolean' }>>().toEqualTypeOf<{ 
 
 test('a record has at most 1,024 fields', () => {
   const fields = (length: number) => Object.fromEntries(Array.from({ length }, (_, at) => [`f${at}`, 'i32' as const]));
-  expect(() => ring({ type: fields(1024), capacity: 2 })).not.toThrow();
-  expect(() => ring({ type: fields(1025), capacity: 2 })).toThrow('1 to 1024 fields');
+  expect(() => parseFields(fields(1024))).not.toThrow();
+  expect(() => parseFields(fields(1025))).toThrow('1 to 1024 fields');
 });
