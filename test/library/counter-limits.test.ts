@@ -46,9 +46,9 @@ describe.for(['per-thread', 'fetch-add', 'striped'])('with %s', (algorithm) => {
     expect(count.value).toBe(3 + 3000 * 2 ** 20);
   });
 
-  test('the checkpoints of the last of three threads count', async () => {
-    const count = counter({ threads: 3, algorithm });
-    const seated = barrier(3);
+  test('the checkpoints of the last of five threads count', async () => {
+    const count = counter({ threads: 5, algorithm });
+    const seated = barrier(5);
     const addInWorker = () =>
       inWorker({ count, seated }, (shared, { open }) => {
         const own = open(shared.count);
@@ -56,8 +56,8 @@ describe.for(['per-thread', 'fetch-add', 'striped'])('with %s', (algorithm) => {
         open(shared.seated).wait();
         own.add(2 ** 40);
       });
-    await Promise.all([addInWorker(), addInWorker(), addInWorker()]);
-    expect(count.value).toBe(3 + 3 * 2 ** 40);
+    await Promise.all(Array.from({ length: 5 }, addInWorker));
+    expect(count.value).toBe(5 + 5 * 2 ** 40);
   });
 
   test.for([1, -1])('small additions of three threads add up beyond %i × 2^31', async (sign) => {
