@@ -145,6 +145,14 @@ describe('a user’s message', () => {
     expect(overview.tables[0].rows.at(-1)?.values.slice(3)).toEqual(['saturated', 'saturated']);
   });
 
+  test('without postMessage, the headline gives the value of the best way', async () => {
+    const costs: Record<string, [number, number]> = {
+      'channel() single': [3000, 1000],
+      'channel() batches': [1000, 1000],
+    };
+    expect((await atRate(costs, '--subjects', 'channel')).headline).toMatch(/batches.*channel\(\).* 2\.0 µs/);
+  });
+
   test('if no way keeps up, none is advised', async () => {
     const { overview, headline } = await atRate({});
     expect(overview.choice).toBeUndefined();

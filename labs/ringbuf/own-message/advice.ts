@@ -13,6 +13,7 @@ import {
   RATE,
   type RingSpec,
   type SummaryRow,
+  statedValue,
   type TakeawaySpec,
 } from '../../../src/lab.ts';
 import { isRankable } from '../../../src/results/caveats/ranking-rule.ts';
@@ -100,20 +101,27 @@ export function overPostMessage(shape: MessageShape): TakeawaySpec<RingSpec> {
   return {
     figures(found) {
       const ratios = comparisons(found, shape).map(({ figure }) => figure);
-      const { cost, workloads } = rankingOf(found);
-      const [measured] = workloads.at(-1)?.cases ?? workloadsIn(found, AT_RATE).at(0)?.cases ?? [];
-      return ratios.length > 0 ? ratios : found.figure(measured, undefined, {}, cost === COST ? RATE : cost);
+      if (ratios.length > 0) return ratios;
+      const { cost } = rankingOf(found);
+      const row = leaderOf(found) ?? workloadsIn(found, AT_RATE).at(0)?.cases[0];
+      return found.figure(row, undefined, {}, cost === COST ? RATE : cost);
     },
-    sentence(_figures, found) {
+    sentence([figure], found) {
       const clauses = comparisons(found, shape).map(({ clause }) => clause);
       if (clauses.length > 0) return clauses.join('. ');
-      const cases = rankingOf(found).workloads.at(-1)?.cases ?? [];
-      if (cases.length === 0) return 'No way keeps up with this rate';
-      const ways = cases.map(({ cell }) => `${wayName(cell.subject, shape)} ${formName(cell.params)}`);
-      const hasRate = workloadsIn(found, AT_RATE).length > 0;
-      return `Of the measured ways, only ${listed(ways)} ${hasRate ? 'kept up with this rate' : 'gave a result'}`;
+      const cell = leaderOf(found)?.cell;
+      if (cell === undefined) return 'No way keeps up with this rate';
+      const value = statedValue(figure);
+      const predicate =
+        figure.quantity === RATE.id ? `passes ${value}` : `keeps up with ${value} of CPU time per message`;
+      return `With messages sent ${formName(cell.params)}, ${wayName(cell.subject, shape)} ${predicate}`;
     },
   };
+}
+
+function leaderOf(found: Findings): SummaryRow | undefined {
+  const { cost, workloads } = rankingOf(found);
+  return cheapest(found, workloads.at(-1)?.cases ?? [], cost);
 }
 
 function comparisons(found: Findings, shape: MessageShape): { figure: Figure; clause: string }[] {
