@@ -16,7 +16,8 @@ test.for(['ringbuf', 'locks', 'counters', 'barriers', 'rwlocks', 'structures', '
     const lab = await findLab(name);
     const [run] = readResults(readResultFile(join(PROJECT, `reports/gallery/xeon-kvm-2c/${name}.json.gz`))).runs;
     const pairs = new Map<string, string[]>();
-    for (const section of run.sections.filter(({ views }) => !views.includes('load'))) {
+    const current = run.sections.filter(({ id }) => !lab.retiredSections?.includes(id));
+    for (const section of current.filter(({ views }) => !views.includes('load'))) {
       const cells = run.cells.filter(({ id }) => section.cells.includes(id));
       for (const one of cells)
         for (const other of cells.filter(({ subject, backend }) => subject > one.subject && backend === one.backend))

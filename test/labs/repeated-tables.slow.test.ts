@@ -12,7 +12,9 @@ const gallery = [...(await readGallery()), ...(await readSimulated())];
 
 test.for(gallery)('$path', async ({ record }) => {
   const lab = await findLab(record.lab.name);
-  const files = [...record.subjects.map(({ file }) => file), ...record.cells.map(({ scenarioFile }) => scenarioFile)];
+  const retired = record.sections.flatMap(({ id, cells }) => (lab.retiredSections?.includes(id) ? cells : []));
+  const cases = record.cells.filter(({ id }) => !retired.includes(id));
+  const files = [...record.subjects.map(({ file }) => file), ...cases.map(({ scenarioFile }) => scenarioFile)];
   expect(files.filter((file) => !existsSync(file ?? ''))).toEqual([]);
 
   if (record.hasStoredText) return; // the lab no longer plans these tables

@@ -37,7 +37,9 @@ test.for([
   ['batching --section locks --param batch=1,8 --subjects mcs', ['mcs']],
   [
     'ringbuf --section load --param workNs=0,9 --param burstItems=1,2 --subjects ring',
-    ['ring() (burst items 1)', 'ring() (burst items 2)'],
+    ['blocks its thread', 'event loop'].flatMap((waits) =>
+      [1, 2].map((items) => `ring() (${waits}, burst items ${items})`),
+    ),
   ],
 ] as const)('%s has whole rows', async ([command, labels]) => {
   const run = await planned(command);
