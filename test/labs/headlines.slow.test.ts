@@ -30,7 +30,8 @@ describe.for([...labs.values()].filter(({ name }) => !COUNTING.includes(name)))(
     const { headline, overview, sections } = record;
     expect(headline).toMatch(/\dx (?:as|the throughput) |takes [\d.]+ ns|no clear gain/);
     expect(headline).not.toMatch(/undefined|NaN|\{|\.$/);
-    expect(headline.split('. ').length).toBeLessThanOrEqual(2);
+    // The ring's headline also says what padding and caching each do alone.
+    expect(headline.split('. ').length).toBeLessThanOrEqual(lab.name === 'ringbuf' ? 3 : 2);
     const cited = sections.filter(({ cells }) => headlineCells(overview).some((id) => cells.includes(id)));
     expect(cited).not.toEqual([]);
     // The page opens with a chart, and the headline's sections may have none.
