@@ -79,7 +79,7 @@ function sortByBuffer(binaries: readonly Binary[]): Map<ArrayBuffer, Binary[]> {
   return groups;
 }
 
-/** Parts that overlap are in one region, in which each keeps the alignment of its elements. */
+/** Parts that overlap are in one region, in which each keeps its alignment. */
 function findRegions(parts: readonly Binary[]): Region[] {
   const regions: Region[] = [];
   for (const part of parts.toSorted((a, b) => offsetOf(a) - offsetOf(b))) {
@@ -88,7 +88,7 @@ function findRegions(parts: readonly Binary[]): Region[] {
     const last = regions.at(-1);
     if (last && start <= last.end && (start < last.end || start === end || last.start === last.end)) {
       last.parts.push(part);
-      last.start -= last.start % elementBytesOf(part);
+      last.start -= last.start % alignmentOf(part);
       last.end = Math.max(last.end, end);
     } else regions.push({ start, end, parts: [part] });
   }
@@ -107,6 +107,12 @@ function copyRegion(buffer: ArrayBuffer, { start, end, parts }: Region): Binary[
 
 function offsetOf(part: Binary): number {
   return ArrayBuffer.isView(part) ? part.byteOffset : 0;
+}
+
+/** Programs read bytes through views of wider elements, so bytes have the alignment of the widest that can begin there. */
+function alignmentOf(part: Binary): number {
+  if (elementBytesOf(part) > 1) return elementBytesOf(part);
+  return [8, 4, 2].find((bytes) => offsetOf(part) % bytes === 0) ?? 1;
 }
 
 function elementBytesOf(part: Binary): number {

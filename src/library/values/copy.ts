@@ -23,6 +23,7 @@ import {
   isOrdinary,
   isPlainObject,
   isSimpleArray,
+  readableFields,
 } from './parts.ts';
 import { findPath } from './paths.ts';
 import type { Rules } from './rules.ts';
@@ -296,7 +297,7 @@ export class Copy implements Packed {
   }
 
   #copyOptionalFields(object: object, depth: number): Fields {
-    const copy = Array.isArray(object) ? copyByKeys(object) : { ...object };
+    const copy = Array.isArray(object) ? copyByKeys(object) : readableFields(object);
     this.#isDeep ||= depth > MAX_DEPTH;
     for (const key of Object.keys(copy)) this.#optionalSlots!.push([copy as Fields, key, depth]);
     return this.objects.add(object, copy as Fields);

@@ -15,7 +15,9 @@ export function describePart(part: unknown): string {
     return types.isSharedArrayBuffer(bufferOf(part)) ? 'shared memory' : `a detached ${typeName(part)}`;
   if (isHandle(part)) return (part as { kind: string }).kind;
   const type = typeName(part);
-  return type === 'Object' ? `an instance of ${part.constructor?.name} without public fields` : type;
+  if (type !== 'Object') return type;
+  const instance = `an instance of ${part.constructor?.name}`;
+  return Object.keys(part).length > 0 ? instance : `${instance} without public fields`;
 }
 
 /** It goes by the name, because the first use of the global stream classes loads them. */

@@ -48,6 +48,19 @@ export function isSimpleArray(array: readonly unknown[]): boolean {
   return !mayBeSparse && !hasNamedProperties(array, length);
 }
 
+/** A shallow copy without the fields whose getters throw. */
+export function readableFields(object: object): object {
+  const fields: [string, unknown][] = [];
+  for (const key of Object.keys(object)) {
+    try {
+      fields.push([key, Reflect.get(object, key)]);
+    } catch {
+      // The field is left out.
+    }
+  }
+  return Object.fromEntries(fields);
+}
+
 /** A shallow copy of any array, with its holes and named properties. */
 export function copyByKeys(array: readonly unknown[]): unknown[] {
   const copy = new Array(array.length);

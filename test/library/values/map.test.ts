@@ -83,6 +83,13 @@ test.for([
   expect(keys.map((key) => [key[7], key.buffer.byteLength])).toEqual(listOf(20, (id) => [id, 8]));
 });
 
+test('bytes that could be read as wider elements still can, whichever views overlap them', async () => {
+  const bytes = new Uint8Array(Float64Array.of(0, 0, 1.5, 2.5).buffer);
+  const items = [16, 24].map((at) => ({ record: bytes.subarray(at - 3, at + 8), body: bytes.subarray(at, at + 8) }));
+  const read = moduleOf('({ body }) => new Float64Array(body.buffer, body.byteOffset, 1)[0]');
+  for (const chunk of [1, 2]) expect(await workers.map(items, read, { chunk })).toEqual([1.5, 2.5]);
+});
+
 test('views that overlap in a result still do, each with the alignment of its elements', async () => {
   const source = `() => {
     const { buffer } = Uint8Array.from({ length: 64 }, (_, at) => at);

@@ -43,6 +43,14 @@ function detachedArray(): Uint8Array {
   return bytes;
 }
 
+/** As in big.js, each number has its class in a field. */
+class Big {
+  digits = [1];
+  constructor() {
+    this.constructor = Big;
+  }
+}
+
 describe.for(Object.entries(ROUND_TRIPS))('%s', ([name, roundTrip]) => {
   test('generated values arrive as their structured clones', async () => {
     const arrivesEqual = fc.asyncProperty(recipes({ hasBuffers: !name.startsWith('team') }), async (recipe) => {
@@ -98,12 +106,25 @@ describe.for(Object.entries(ROUND_TRIPS))('%s', ([name, roundTrip]) => {
     }
   });
 
+  test('an error loses only the getter that throws in its cause', async () => {
+    const cause = {
+      status: 503,
+      get body(): never {
+        throw new Error('consumed');
+      },
+      url: '/',
+    };
+    for (const [copy] of (await roundTrip([new Error('failed', { cause })])) as Error[][])
+      expect(copy.cause).toStrictEqual({ status: 503, url: '/' });
+  });
+
   test.for<[string, () => unknown]>([
     ['Promise', () => Promise.resolve()],
     ['WeakMap', () => new WeakMap()],
     ['Function', () => async () => {}],
     ['Symbol', () => Symbol('odd')],
     ['a detached Uint8Array', detachedArray],
+    ['an instance of Big', () => new Big()],
   ])('the error for %s names it and its field', async ([found, create]) => {
     const value = { pages: [{ id: 0 }, { id: 1, links: [create()] }] };
     await expect(async () => roundTrip(value)).rejects.toThrow(`${found} in 'pages.1.links.0'`);
