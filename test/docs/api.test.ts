@@ -56,7 +56,8 @@ test.each(Object.entries(OBJECTS))('the API reference lists every method of %s',
   const section = own.includes('](#ring)') ? own + sectionOf(PAGE, 'ring') : own;
   const methods = Object.getOwnPropertyNames(Object.getPrototypeOf(object)).filter((one) => !PROTECTED.includes(one));
   expect(methods).not.toEqual([]);
-  expect(methods.filter((method) => !new RegExp(`^\\| \`${method}[(<:]`, 'm').test(section))).toEqual([]);
+  const listingOf = (key: string) => new RegExp(`^\\| \`${key}[(<:]|^Properties from the options:.*\`${key}\``, 'm');
+  expect(methods.filter((method) => !listingOf(method).test(section))).toEqual([]);
   expect(section).not.toMatch(/vacate|constructor|@example/);
 });
 
