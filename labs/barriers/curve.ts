@@ -8,7 +8,7 @@ import {
   wholeSteps,
 } from '../../src/lab/conclude/curve-steps.ts';
 import { type BarrierSpec, type Findings, type QuestionSpec, shortTimes } from '../../src/lab.ts';
-import { MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
+import { minNamedRatio } from '../../src/results/values/contest.ts';
 import { CURVE } from './tables.ts';
 
 /** Contrasts the central barrier with the spinning barrier that is fastest with the most threads. */
@@ -25,7 +25,7 @@ export const CURVE_FINDING: QuestionSpec = stepFinding(
     const opening = `${rangeText(central)}, the time per phase ${growthText(central)} with ${central.curve.name}`;
     if (rival === undefined) return { sentence: opening };
 
-    const scalesBetter = rival.speedup.estimate > MAX_TIE_RATIO * central.speedup.estimate;
+    const scalesBetter = rival.speedup.estimate > minNamedRatio(rival.to.cell) * central.speedup.estimate;
     const growth = scalesBetter ? `but ${growthText(rival, 'only ')}` : `and ${growthText(rival)}`;
     const threads = onsetOf(found, central.curve, (at) => rival.curve.points[at]);
     const isExplained = scalesBetter && threads !== undefined && central.to.cell.subject === 'central';
@@ -52,7 +52,9 @@ function barrierOf(found: Findings, row: Step['to']): BarrierSpec {
   return found.subject(row) as BarrierSpec;
 }
 
-function growthText({ speedup: { estimate } }: Step, only: string = ''): string {
-  if (estimate > MAX_TIE_RATIO) return `falls ${shortTimes(estimate)}`;
-  return estimate < 1 / MAX_TIE_RATIO ? `grows ${only}${shortTimes(1 / estimate)}` : 'hardly changes';
+function growthText({ to, speedup: { estimate } }: Step, only: string = ''): string {
+  const minRatio = minNamedRatio(to.cell);
+  if (estimate > minRatio) return `falls ${shortTimes(estimate)}`;
+  if (estimate < 1 / minRatio) return `grows ${only}${shortTimes(1 / estimate)}`;
+  return to.cell.simulated ? 'does not clearly change' : 'hardly changes';
 }

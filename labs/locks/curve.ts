@@ -37,7 +37,7 @@ function causeOf(worst: Step, rival: Step, found: Findings): string | undefined 
     : undefined;
 }
 
-/** A simulation has no counts, so it names the locks that are unfair by design. */
+/** A run without counts names the locks that are unfair by design. */
 function priceOf(keepers: readonly Step[], found: Findings): string | undefined {
   const shares = keepers.map(({ to }) => handoffShare(found, to));
   const unfair = keepers.filter(({ to }, at) => {
@@ -70,5 +70,5 @@ export function fewerHandoffs(faster: string, slower: string): NonNullable<Findi
 }
 
 function handoffShare(found: Findings, row: SummaryRow): number | undefined {
-  return row.cell.simulated ? undefined : HANDOFFS.quantity.measure(found, row, undefined)?.estimate;
+  return found.record.hasOldSimulation ? undefined : HANDOFFS.quantity.measure(found, row, undefined)?.estimate;
 }

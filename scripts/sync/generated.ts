@@ -15,7 +15,6 @@ import { renderCatalogue } from './catalogue.ts';
 import { cliBlocks } from './cli-reference.ts';
 import { renderCompiled } from './compiled.ts';
 import { readDeclarations } from './declarations.ts';
-import { compareDistances, renderDistanceAccuracy } from './distance-accuracy.ts';
 import { jsonSchemas } from './json-schemas.ts';
 import { renderMessageScreen, renderRingExcerpt, renderRingScreen } from './lab-screen.ts';
 import { lessonFiles } from './lessons/lessons.ts';
@@ -63,8 +62,7 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
     withBlocks('docs/guide/measuring.md', { screen: await renderRingScreen() }),
     withBlocks('docs/guide/messages.md', { screen: await renderMessageScreen() }),
     withBlocks('docs/reference/simulated.md', {
-      errors: renderModelErrors(),
-      distances: renderDistanceAccuracy(await compareDistances(registry)),
+      errors: await renderModelErrors(registry),
     }),
     withBlocks('docs/reference/replication.md', protocolBlocks(await findProtocols())),
     withBlocks('docs/reference/cli.md', await cliBlocks(COMMANDS)),

@@ -1,19 +1,11 @@
-/** The table of the simulator's errors, from the values that simulated runs print. */
+/** The table of the simulator's errors, as `npm run machines -- --check` finds them for the gallery's real machines. */
 import { markdownTable } from '../../src/io/markdown-table.ts';
-import { MODEL_ERRORS, type ModelError } from '../../src/results/caveats/model-error.ts';
+import type { Registry } from '../../src/kernel/registry.ts';
+import { compareGallery, errorTable } from '../../src/simulate/check/gallery.ts';
+import { galleryCases } from '../../src/simulate/check/gallery-cases.ts';
 
-export function renderModelErrors(): string {
-  return markdownTable(
-    ['per operation', 'error', 'cases within 1.5x', 'largest error: simulated, measured'],
-    [
-      tableRow('time, ns', MODEL_ERRORS.timeNs),
-      tableRow('handoffs', MODEL_ERRORS.handoffs),
-      tableRow('failed attempts', MODEL_ERRORS.failedAttempts),
-    ],
-  );
-}
-
-function tableRow(name: string, { factor, cases, closeCases, furthest }: ModelError): string[] {
-  const { subject, simulated, measured } = furthest;
-  return [name, factor.toFixed(2), `${closeCases} of ${cases}`, `\`${subject}\`: ${simulated}, ${measured}`];
+export async function renderModelErrors(registry: Registry): Promise<string> {
+  const cases = await Array.fromAsync(compareGallery(registry, galleryCases()));
+  const [head, ...rows] = errorTable(cases);
+  return markdownTable(head, rows);
 }

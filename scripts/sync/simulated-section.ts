@@ -13,7 +13,7 @@ const SHOWN_LAB = 'numa';
 const MEANING = `On *simulated* machines, a [cache-coherence model](reference/simulated.md) times the same algorithms on many more CPUs. Compare simulated values only
 with each other. Core-to-core latencies are inputs of the model, not results.`;
 
-const ACCURACY = `A ratio below ${MODEL_MARGIN.distance}x is within the model's error. The uncached stream's is uncertain: it is lower than [on the Zen 3 EPYC](reference/simulated.md#near-and-far), and higher than [a published one](reference/simulated.md#across-sockets).`;
+const ACCURACY = `A ratio below ${MODEL_MARGIN.distance}x is within [the model's error](reference/simulated.md#accuracy).`;
 
 /** @param titles - of the labs, by name. */
 export function renderSimulated(simulated: readonly GalleryRecord[], titles: ReadonlyMap<string, string>): string {

@@ -134,8 +134,6 @@ export interface Challenge {
   readonly count?: 'handoffs' | 'sleeps';
   /** It stands beside the diagram of the current answer. */
   readonly caption?: string;
-  /** The effect that the gain depends on, if the simulator lacks it, and an exercise whose challenge has the same remedy. */
-  readonly notModelled?: { readonly effect: string; readonly instead: string };
   /** A second workload, in which the gain is lost. It gets a column, but no verdict. */
   readonly contrast?: {
     readonly name: string;

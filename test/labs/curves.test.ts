@@ -138,21 +138,39 @@ test('the barrier lab says from how many threads on the rounds beat the counter'
   expect(findingText(finding)).toMatch(/8\.0x with central.* 4\.0x with dissemination\. With 8 or more threads/);
 });
 
-describe('in a simulation, an onset follows the values and not the model’s error', () => {
+describe('in a simulation, a finding names only differences beyond the model’s error', () => {
   const machine = { ...LAPTOP, choice: { effort: 'quick', backends: ['wasm'], isSimulated: true } } as const;
 
-  test('of a loss', () => {
+  test('the onset of a loss', () => {
     const [finding] = findingsOn('locks', { ...machine, sections: ['threads'] }, (name, { threads }) =>
       name === 'ticket' ? 50 * Math.sqrt(threads) : 50,
     );
-    expect(findingText(finding)).toContain('The loss first shows at 4 threads');
+    expect(findingText(finding)).toContain('The loss first shows at 8 threads');
   });
 
-  test('of a lead', () => {
+  test('the onset of a lead', () => {
     const [finding] = findingsOn('barriers', { ...machine, sections: ['scaling'] }, (name, { threads }) =>
       name === 'dissemination' ? 75 : 50 * threads,
     );
-    expect(findingText(finding)).toContain('With 2 or more threads, dissemination');
+    expect(findingText(finding)).toContain('With 4 or more threads, dissemination');
+  });
+
+  test.each([
+    [1.4, false],
+    [2, true],
+  ])('a rival that keeps %fx as much of its throughput is named: %s', (factor, isNamed) => {
+    const [finding] = findingsOn('locks', { ...machine, sections: ['threads'] }, (name, { threads }) =>
+      name === 'mcs' && threads === 16 ? (50 * threads) / factor : 50 * threads,
+    );
+    expect(findingText(finding).includes('but mcs')).toBe(isNamed);
+  });
+
+  test('the counters’ first finding sets a CAS loop against fetch-add', () => {
+    const [finding] = findingsOn('counters', { ...machine, sections: ['adding', 'one-word'] }, (name, { threads }) => {
+      if (name === 'cas-loop') return 10 * threads;
+      return name === 'fetch-add' ? 10 * Math.min(threads, 2) : 10 / threads;
+    });
+    expect(findingText(finding)).toMatch(/cas-loop loses 94\s%.* fetch-add only 50\s%/);
   });
 });
 

@@ -44,7 +44,8 @@ const barriers: Expectations = {
     rows: { section: 'own-cpu', subjects: named('dissemination') },
     than: { subjects: named('central') },
     is: 'faster',
-    appliesTo: withCpus(4),
+    // With 16 threads under one L3 cache, the simulated barriers are within the model's error of each other.
+    appliesTo: withCpus(24),
   },
   'when oversubscribed, parking beats spinning': {
     rows: { section: 'oversubscribed', subjects: named('parking') },

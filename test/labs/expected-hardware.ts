@@ -30,6 +30,8 @@ const latency: Expectations = {
     rows: { section: 'methods', subjects: named('store-one-line') },
     than: { subjects: named('store-two-lines') },
     is: 'not slower',
+    // Between near cores, the model lets the other poller take the line before the store (docs/reference/simulated.md).
+    appliesTo: isReal,
   },
   'latency grows with each level of the machine': { figures: eachLevelOverNearer, is: { above: 1 } },
   'the latencies show no level that the topology lacks': { figures: hiddenLevels, is: { below: 1 }, appliesTo: isReal },

@@ -49,9 +49,10 @@ test.for([
   expect(countsText(simulated, counts as TrafficDiagram) !== undefined).toBe(isShown);
 });
 
-test('a simulated FastForward ring is not ranked, and the other rings are', () => {
+test('in an old simulation, a FastForward ring is not ranked, and the other rings are', () => {
   const simulate = (run: LabResult) => ({
     ...run,
+    hasOldSimulation: true as const,
     cells: run.cells.map((cell) => ({ ...cell, simulated: true as const })),
   });
   const screen = inventedScreen('ringbuf', { ...RINGS, choice: { backends: ['wasm'] } }, () => 100, simulate);

@@ -10,9 +10,11 @@ import { readArguments } from '../../src/cli/terminal/arguments.ts';
 import { judge } from '../../src/course/predict/judge.ts';
 import { discover, PROJECT } from '../../src/kernel/registry.ts';
 import { Findings } from '../../src/lab/conclude/findings.ts';
+import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
 import { planRun } from '../../src/lab/plan/plan.ts';
 import { named } from '../../src/lab/subject-predicates.ts';
 import { buildViews } from '../../src/report/page/build-views.ts';
+import { headlineCurves } from '../../src/report/page/headline-table.ts';
 import { renderMethod } from '../../src/report/page/method.ts';
 import { loadView } from '../../src/report/page/view-folder.ts';
 import { findDoubts } from '../../src/results/caveats/doubts.ts';
@@ -79,6 +81,20 @@ test('one or two acquisitions per thread say nothing about fairness', async () =
   const crowded = { ...record, sections: record.sections.filter(({ id }) => id === 'crowded') };
   expect((await viewOf(crowded, 'fairness')).sentence).toContain('leaves out ticket: the trials were too short');
   expect((await viewOf(runOf('xeon-2s', 'suite', 'locks'), 'fairness')).sentence).toContain('short-term fairness');
+});
+
+test('a simulated lock curve shows how often the lock changes hands, and its slide states the model’s error', async () => {
+  const record = await reconcluded(runsIn('reports/gallery/laptop.simulated/locks.json.gz')[0]);
+  const [{ heads, rows }] = record.overview.tables;
+  const shareOf = (lock: string) => rows.find(({ name }) => name === lock)?.figures[heads.indexOf('changes hands')];
+  expect(shareOf('adaptive')?.estimate).toBeLessThan(0.1);
+  expect(shareOf('mcs')?.estimate).toBeGreaterThan(0.9);
+  expect(headlineCurves(record)?.origin).toContain(MODEL_ERROR_SENTENCE);
+});
+
+test('a simulated speedup beyond the number of cores is explained', async () => {
+  const { overview } = await reconcluded(runsIn('reports/gallery/laptop.simulated/speedup.json.gz')[0]);
+  expect(overview.tables.find(({ title }) => title.startsWith('Equal units'))?.notes.join()).toContain('SMT siblings');
 });
 
 test('simulated handoffs come with their error', async () => {

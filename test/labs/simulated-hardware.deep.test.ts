@@ -16,7 +16,7 @@ const BOTH = ['desktop', 'xeon-2s'];
 
 /** The sections whose effects the simulator models, and the number of expectations about them. */
 const RUNS = [
-  { name: 'latency', sections: ['methods', 'matrix', 'own'], effort: 'quick', expected: 3, trialMs: 1 },
+  { name: 'latency', sections: ['methods', 'matrix', 'own'], effort: 'quick', expected: 2, trialMs: 1 },
   { name: 'line-state', sections: ['states'], effort: 'default', expected: 5 },
   { name: 'false-sharing', sections: ['plain-stores', 'atomic-adds'], effort: 'quick', expected: 3 },
   { name: 'numa', sections: ['latency', 'handover'], effort: 'quick', expected: 3, machines: ['xeon-2s'] },

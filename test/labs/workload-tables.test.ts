@@ -84,15 +84,15 @@ test.for([
   },
 );
 
-test('a simulated table of counters says why the CAS loops have no values', () => {
+test('a simulated table of counters says that its fetch-add is not V8’s', () => {
   const simulated = (record: LabResult): LabResult => ({
     ...record,
     cells: record.cells.map((cell) => ({ ...cell, simulated: true })),
   });
   const notesOf = (change?: typeof simulated) =>
     inventedScreen('counters', RUNS['a simulation'], () => 1000, change).record.overview!.tables[0].notes.join();
-  expect(notesOf(simulated)).toContain('does not model the retries');
-  expect(notesOf()).not.toContain('does not model');
+  expect(notesOf(simulated)).toContain('is one instruction');
+  expect(notesOf()).not.toContain('is one instruction');
 });
 
 const CHOICE: Choice = {

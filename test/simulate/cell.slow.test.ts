@@ -122,7 +122,7 @@ test('a job may take longer than the explorer lets a thread run alone', async ()
   expect(threads[0].ops).toBeGreaterThan(0);
 });
 
-test('a poll whose line is lost during the pause is repeated at once, not after the pause', async () => {
+test('a waiter polls again only after its pause', async () => {
   const subject = registry.ofKind('lock').find(({ spec }) => spec.name === 'ticket');
   const scenario = registry.scenario('lock', 'contended');
   if (!subject) throw new Error('no ticket');
@@ -133,8 +133,10 @@ test('a poll whose line is lost during the pause is repeated at once, not after 
   const cell = new SimulatedCell({ subject, scenario, params, cpus: [0, 1], kernel: null }, slow, 1);
   const threads = await cell.trial(0.2);
   const tookNs = Number(threads[0].times.endNs - threads[0].times.startNs);
-  // Taking the next ticket takes the line away. A poll repeated then comes before the release, and the next one sees it.
-  expect(tookNs / threads.reduce((sum, { ops }) => sum + ops, 0)).toBeGreaterThan(pause);
+  // The two threads' pauses overlap, and each acquisition has at most one.
+  const pauses = tookNs / threads.reduce((sum, { ops }) => sum + ops, 0) / pause;
+  expect(pauses).toBeGreaterThan(0.5);
+  expect(pauses).toBeLessThan(1);
 });
 
 test('every barrier works with more threads than three levels of a tree hold', async () => {

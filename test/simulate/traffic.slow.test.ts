@@ -27,8 +27,8 @@ function trace(
 const LAWS = [
   // The tail, the data, and two nodes that each go to a neighbour and back.
   ['lock', 'mcs', () => 6],
-  // The next ticket, the data, the release, and a copy for each waiter.
-  ['lock', 'ticket', (n: number) => n + 2],
+  // The next ticket, the data, the release, a copy for each waiter, and about one repeated poll.
+  ['lock', 'ticket', (n: number) => n + 3],
   ['counter', 'fetch-add', () => 1],
   // The counter visits each thread, and so does the episode number.
   ['barrier', 'central', (n: number) => 2 * n + 1],

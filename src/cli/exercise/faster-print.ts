@@ -47,7 +47,7 @@ export function printChallenge(output: TextOutput, record: LabResult, id: string
   const shares = { current: share, first: shareOfTarget(record, target, FIRST) };
   paragraph(output, `${verdictSentence(record, shares, target)}.`, 'bold');
   if (hasNothingToGain(record, shares)) {
-    if (!isSimulated(record)) printOffer(output, id, challenge);
+    if (!isSimulated(record)) printOffer(output, id);
     return CODES[verdict];
   }
   if (share.low !== null && !isSimulated(record))
@@ -56,13 +56,9 @@ export function printChallenge(output: TextOutput, record: LabResult, id: string
   return CODES[verdict];
 }
 
-function printOffer(output: TextOutput, id: string, { notModelled }: Challenge): void {
-  paragraph(output, notModelled ? notModelledText(notModelled) : 'Try the challenge on a simulated machine:');
-  output.line(`  ${challengeCommand(notModelled?.instead ?? id, OFFERED_MACHINE)}`);
-}
-
-export function notModelledText({ effect, instead }: NonNullable<Challenge['notModelled']>): string {
-  return `The simulator does not model ${effect}. The challenge of exercise ${instead} has the same remedy, and runs on a simulated machine:`;
+function printOffer(output: TextOutput, id: string): void {
+  paragraph(output, 'Try the challenge on a simulated machine:');
+  output.line(`  ${challengeCommand(id, OFFERED_MACHINE)}`);
 }
 
 function remedyFor(record: LabResult): string {

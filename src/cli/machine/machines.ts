@@ -2,14 +2,17 @@
 
 import { readNamed } from '../../compare/read-sides.ts';
 import { commandLine } from '../../io/command-line.ts';
-import { counted } from '../../io/counted.ts';
+import { counted, listed } from '../../io/counted.ts';
 import { duration, twoDigits } from '../../io/quantity.ts';
 import { type TableOptions, table } from '../../io/table.ts';
 import { discover } from '../../kernel/registry.ts';
 import { pairsByDistance, usablePlaces } from '../../machine/distance.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import { agreementOf, factorOf, geometricMean } from '../../simulate/check/agreement.ts';
-import { type Counts, countError, MIN_COUNT } from '../../simulate/check/counts.ts';
+import { MIN_COUNT } from '../../simulate/check/counts.ts';
+import { type CaseError, CLOSE_FACTOR, countErrors, summarizeErrors, timeError } from '../../simulate/check/errors.ts';
+import { type ComparedCase, compareGallery, errorTable } from '../../simulate/check/gallery.ts';
+import { galleryCases } from '../../simulate/check/gallery-cases.ts';
 import { type ComparedCell, comparePublished, PUBLISHED, PUBLISHED_CELLS } from '../../simulate/check/published.ts';
 import { PUBLISHED_RATIOS, simulateRatio } from '../../simulate/check/published-ratios.ts';
 import { comparableCells, compareRecord, type RecordedCell } from '../../simulate/check/records.ts';
@@ -23,11 +26,11 @@ import { EXIT, UsageError } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import { paragraph } from '../terminal/output-text.ts';
 
-/** A cell is close if its two figures differ by at most this factor. */
-const CLOSE = 1.5;
-
 const FLAGS = {
-  check: { type: 'boolean', what: 'simulate published measurements, or result files, and compare' },
+  check: {
+    type: 'boolean',
+    what: 'compare the model with the gallery’s real machines and published measurements, or with result files',
+  },
 } as const satisfies Flags;
 
 export default {
@@ -46,6 +49,7 @@ async function run(args: Arguments): Promise<number> {
   const output = new Output(false, new AbortController());
   if (args.has('check')) {
     if (name === undefined) {
+      await checkGallery(output);
       await checkPublished(output);
       await checkRatios(output);
     } else await checkRecords(output, name, files);
@@ -94,6 +98,20 @@ function show(output: Output, name: string): void {
   );
   output.line();
   for (const source of profile.sources) paragraph(output, `Source: ${source}.`);
+}
+
+async function checkGallery(output: Output): Promise<void> {
+  const measured = galleryCases();
+  const cases: ComparedCase[] = [];
+  for await (const compared of compareGallery(await discover(), measured)) {
+    output.progress.step(cases.length, measured.length, `${compared.host}: ${compared.subject}`);
+    cases.push(compared);
+  }
+  output.progress.end();
+  const hosts = listed([...new Set(cases.map(({ host }) => host))]);
+  paragraph(output, `Two contending threads on ${hosts}, by benchmark loop`, 'bold');
+  printTable(output, errorTable(cases), { wrapLast: true });
+  output.line();
 }
 
 async function checkPublished(output: Output): Promise<void> {
@@ -191,35 +209,12 @@ async function checkRecords(output: Output, name: string, files: readonly string
   if (simulated > 0) paragraph(output, `Left out: ${counted(simulated, 'simulated run')}.`);
 }
 
-interface CaseError {
-  readonly subject: string;
-  readonly simulated: number;
-  readonly measured: number;
-  readonly factor: number;
-}
-
-function timeError({ subject, simulatedNs, measuredNs }: RecordedCell): CaseError {
-  return { subject, simulated: simulatedNs, measured: measuredNs, factor: factorOf(simulatedNs, measuredNs) };
-}
-
-function countErrors(cells: readonly RecordedCell[], count: keyof Counts): CaseError[] {
-  return cells.flatMap(({ subject, simulatedCounts, measuredCounts }) => {
-    const simulated = simulatedCounts[count];
-    const measured = measuredCounts[count];
-    if (simulated === undefined || measured === undefined) return [];
-    const factor = countError(simulated, measured);
-    return factor === undefined ? [] : { subject, simulated, measured, factor };
-  });
-}
-
 /** Returns a row with the mean error and one with the worst case, or no rows without cases. */
 function errorRows(what: string, errors: readonly CaseError[], format: (value: number) => string): string[][] {
   if (errors.length === 0) return [];
-  const factors = errors.map(({ factor }) => factor);
-  const close = factors.filter((factor) => factor <= CLOSE).length;
-  const worst = errors[factors.indexOf(Math.max(...factors))];
+  const { factor, closeCases, furthest: worst } = summarizeErrors(errors);
   return [
-    [what, String(errors.length), `cells, factor ${geometricMean(factors).toFixed(2)}, ${close} within ${CLOSE}`],
+    [what, String(errors.length), `cells, factor ${factor.toFixed(2)}, ${closeCases} within ${CLOSE_FACTOR}`],
     ['', '', `furthest: ${worst.subject}, ${format(worst.simulated)} simulated, ${format(worst.measured)} measured`],
   ];
 }

@@ -3,7 +3,7 @@
 import type { AnySubject } from '../../contract.ts';
 import { listed } from '../../io/counted.ts';
 import { percent, shortTimes } from '../../io/quantity.ts';
-import { isClearGain, MAX_TIE_RATIO } from '../../results/values/contest.ts';
+import { isClearGain, minNamedRatio } from '../../results/values/contest.ts';
 import { beyondLandmark } from '../../results/values/thread-landmarks.ts';
 import {
   type Curve,
@@ -54,7 +54,7 @@ export function throughputFinding(spec: ThroughputSpec): QuestionSpec {
         remarks: [keepers],
       };
 
-    const minRivalSpeedup = Math.max(MAX_TIE_RATIO * worst.speedup.estimate, 1 - MAX_PRINTED_LOSS);
+    const minRivalSpeedup = Math.max(minNamedRatio(worst.to.cell) * worst.speedup.estimate, 1 - MAX_PRINTED_LOSS);
     const better = others.filter(
       (step) => trendOver(found, step) !== 'unclear' && step.speedup.estimate > minRivalSpeedup,
     );
@@ -167,6 +167,6 @@ function throughputChange(found: Findings, bend: Bend): string {
   const { curve, speedup } = bend;
   if (trendOver(found, bend) === 'grows')
     return `the throughput of ${curve.name} grows only ${shortTimes(speedup.estimate)}`;
-  const isLoss = speedup.estimate < 1 / MAX_TIE_RATIO;
+  const isLoss = speedup.estimate < 1 / minNamedRatio(bend.to.cell);
   return isLoss ? `${curve.name} loses ${lossText(bend)} of its throughput` : `${curve.name} gains little or nothing`;
 }

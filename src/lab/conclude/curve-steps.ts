@@ -2,7 +2,7 @@
 
 import { isControl, isRankable } from '../../results/caveats/ranking-rule.ts';
 import type { Figure } from '../../results/format/schema.ts';
-import { directionOf, isClearGain, MAX_TIE_RATIO } from '../../results/values/contest.ts';
+import { directionOf, isClearGain, MAX_TIE_RATIO, minNamedRatio } from '../../results/values/contest.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
 import type { Findings } from './findings.ts';
 import type { QuestionSpec, Statement, TableSpec } from './overview.ts';
@@ -64,7 +64,7 @@ export function trendOver({ record }: Findings, { speedup }: Step): Trend {
 }
 
 /**
- * Returns the thread count from which on `slower` is behind by more than a tie, if it is clearly so at the last point.
+ * Returns the thread count from which on `slower` is behind by more than `minNamedRatio`, if it is clearly so at the last point.
  * The onset follows the values that the table prints. Where their difference becomes clear depends on the run's error.
  *
  * @param fasterAt - returns the value with which the point of this index is compared.
@@ -75,7 +75,8 @@ export function onsetOf(found: Findings, slower: Curve, fasterAt: (at: number) =
     fasterAt(at) === point ? undefined : found.figure(fasterAt(at), point).at(0),
   );
   if (!isClearGain(found.record, gains.at(-1))) return undefined;
-  return points.at(gains.findLastIndex((gain) => (gain?.estimate ?? 1) <= MAX_TIE_RATIO) + 1)?.cell.threads;
+  const minRatio = minNamedRatio(points[0].cell);
+  return points.at(gains.findLastIndex((gain) => (gain?.estimate ?? 1) <= minRatio) + 1)?.cell.threads;
 }
 
 export function rangeText({ from, to }: Step): string {

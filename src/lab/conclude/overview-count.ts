@@ -1,7 +1,6 @@
-/** The columns of a table that show measured counts. */
+/** The columns of a table that show counts. */
 
 import { singular, twoDigits } from '../../io/quantity.ts';
-import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { Figure, OverviewTable, TableColumn } from '../../results/format/schema.ts';
 import { operationsText } from '../../results/text/caption.ts';
 import { statedValue } from '../../results/text/figure-text.ts';
@@ -15,8 +14,8 @@ import type { TableSpec } from './overview.ts';
 const MIN_SHOWN_COUNT = 0.001;
 
 /**
- * Inserts the counts after the column with the bars, and their notes before the others. A simulated run gets none, because
- * the model is fitted to times.
+ * Inserts the counts after the column with the bars, and their notes before the others. An old simulation gets none, because
+ * its model was fitted only to times.
  *
  * @param cases - each row's case in that column.
  */
@@ -26,7 +25,7 @@ export function withCounts(
   { count = [], sweeps = 'threads' }: TableSpec,
   cases: readonly (SummaryRow | undefined)[],
 ): OverviewTable {
-  if (isSimulated(found.record)) return table;
+  if (found.record.hasOldSimulation) return table;
   const counted = [count]
     .flat()
     .map((own) => ({ ...own, figures: cases.map((row) => found.figure(row, undefined, {}, own.quantity).at(0)) }))

@@ -6,54 +6,30 @@ import { percent, shortTimes } from '../../io/quantity.ts';
 import { median } from '../../stats/median.ts';
 import type { Cell, LabResult } from '../format/schema.ts';
 
-/** How far one simulated quantity was from its measurements. */
-export interface ModelError {
-  /** The geometric mean of the factors between them. */
-  readonly factor: number;
-  readonly cases: number;
-  /** The number of cases within 1.5x of their measurement. */
-  readonly closeCases: number;
-  readonly furthest: { readonly subject: string; readonly simulated: number; readonly measured: number };
-}
-
-/** From `machines --check` on the gallery's Xeon, per operation. docs/reference/simulated.md shows them. */
+/** The factors between simulated and measured values, from `machines --check` on the gallery's real machines. */
 export const MODEL_ERRORS = {
-  timeNs: { factor: 1.51, cases: 116, closeCases: 78, furthest: { subject: 'plain', simulated: 58, measured: 2.1 } },
-  handoffs: {
-    factor: 1.58,
-    cases: 40,
-    closeCases: 28,
-    furthest: { subject: 'ttas', simulated: 1, measured: 0.04 },
-  },
-  failedAttempts: {
-    factor: 3.93,
-    cases: 34,
-    closeCases: 13,
-    furthest: { subject: 'cas-loop', simulated: 0, measured: 0.41 },
-  },
-} as const satisfies Record<string, ModelError>;
+  time: { typical: 1.4, largest: 4.1 },
+  handoffs: { typical: 1.3, largest: 6.9 },
+} as const;
 
 /** The speedup that counts as clear. Each exceeds the typical error of its kind; `distance` is for ratios of far over near. */
-export const MODEL_MARGIN = { usual: 1.6, rings: 2.9, distance: 1.5 } as const;
+export const MODEL_MARGIN = { usual: 1.6, rings: 2, distance: 1.5 } as const;
 
 /** The dissemination barrier's simulated ratio of far over near is this many times that of the gallery's Zen 3 EPYC. */
-export const BARRIER_DISTANCE_ERROR = 2.7;
+export const BARRIER_DISTANCE_ERROR = 2.3;
 
-/** A simulation whose time misses the run's by more was in another state, such as lockstep. Ordinary ones miss it by up to 1.7x. */
+/** A simulation whose time misses the run's by more was in another state, such as lockstep. */
 export const MAX_SIMULATION_MISS = 2;
 
 export function modelMargin({ kind }: Cell): number {
   return kind === 'ring' ? MODEL_MARGIN.rings : MODEL_MARGIN.usual;
 }
 
-const { timeNs, handoffs } = MODEL_ERRORS;
+export const MODEL_ERROR_SENTENCE = errorSentence('times', MODEL_ERRORS.time);
+export const HANDOFF_ERROR_SENTENCE = errorSentence('handoffs', MODEL_ERRORS.handoffs);
 
-export const MODEL_ERROR_SENTENCE = `Simulated times typically differ from real ones by ${shortTimes(timeNs.factor)}; single cases have differed by ${largestExcess(timeNs)}.`;
-
-export const HANDOFF_ERROR_SENTENCE = `Simulated handoffs typically differ from real ones by ${shortTimes(handoffs.factor)}; unfair spin locks have had ${largestExcess(handoffs)} too many.`;
-
-function largestExcess({ furthest }: ModelError): string {
-  return shortTimes(furthest.simulated / furthest.measured);
+function errorSentence(values: string, { typical, largest }: Readonly<Record<'typical' | 'largest', number>>): string {
+  return `Simulated ${values} typically differ from real ones by ${shortTimes(typical)}; single cases have differed by ${shortTimes(largest)}.`;
 }
 
 export function isSimulated({ cells }: Pick<LabResult, 'cells'>): boolean {

@@ -18,6 +18,11 @@ export function minGain(record: LabResult, cell: Cell, than?: Cell): number {
   return than && differOnlyInDistance(cell, than, record) ? MODEL_MARGIN.distance : modelMargin(cell);
 }
 
+/** A finding names a difference only beyond this ratio: a tie, or the error of a simulation. */
+export function minNamedRatio(cell: Cell): number {
+  return cell.simulated ? modelMargin(cell) : MAX_TIE_RATIO;
+}
+
 /** Returns the `minGain` of a figure's cases, or `undefined` if the run lacks them. */
 export function marginOf(record: LabResult, figure: Figure): number | undefined {
   const [cell, than] = figure.cells.map((cellId) => record.cells.find(({ id }) => id === cellId));

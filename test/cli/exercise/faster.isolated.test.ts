@@ -21,7 +21,6 @@ vi.mock('../../../src/lab/measure/compile-plan.ts', () => ({ compilePlan: async 
 test.for([
   [['5.4', '--machine', 'xeon-2s'], /--faster/],
   [['5.4', '--faster', '--machine', 'core:1 pu:2'], /two cores/],
-  [['5.1', '--faster', '--machine', 'laptop'], /5\.4 --faster --machine laptop/],
 ] as const)(
   '--machine needs --faster, two cores, and an effect that the simulator models: %j',
   async ([args, message]) => {

@@ -61,14 +61,6 @@ test.for([
   },
 );
 
-test('a challenge that the simulator cannot show offers another one, and still exits with 0', () => {
-  const notModelled = { effect: 'retries', instead: '5.4' };
-  expect(printed(runWith(1, 1), { ...CHALLENGE, notModelled })).toEqual({
-    code: EXIT.done,
-    text: expect.stringContaining('5.4 --faster --machine xeon-2s'),
-  });
-});
-
 test('the error of the model does not raise the target of a simulated challenge', () => {
   const simulated = (record: LabResult): LabResult => ({
     ...record,

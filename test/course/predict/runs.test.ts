@@ -36,8 +36,8 @@ function marked(prediction: Prediction, answer: string, ...newestFirst: LabResul
 test.for([
   { gain: 1.02, simulated: false, padded: 'right', slower: 'undecided' },
   { gain: 1.15, simulated: false, padded: 'wrong', slower: 'wrong' },
-  { gain: 2.6, simulated: true, padded: 'right', slower: 'undecided' },
-  { gain: 3.2, simulated: true, padded: 'wrong', slower: 'wrong' },
+  { gain: 1.8, simulated: true, padded: 'right', slower: 'undecided' },
+  { gain: 2.3, simulated: true, padded: 'wrong', slower: 'wrong' },
 ])('an order must be clear to make an answer wrong: $gain, simulated $simulated', ({ gain, simulated, ...wanted }) => {
   const record = run('it', gain, { simulated });
   expect(marked(fastest, 'cached', record)).toBe('right by it');

@@ -66,8 +66,6 @@ export default defineExercise<CounterSpec>({
     section: 'adding',
     target: 'cas-backoff',
     tunables: { sharded: 0 },
-    caption: 'A simulated CAS right after its load never fails, so backoff shows only in the measured times.',
-    notModelled: { effect: 'the retries of a tight CAS loop', instead: '5.4' },
   },
   hints: [
     'Reading the count and writing it back are two steps. What another thread adds in between is lost, unless you notice it before you write.',
