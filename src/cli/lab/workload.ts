@@ -1,6 +1,5 @@
 /** `--param`, `--section` and `--capacity`, checked against the lab; and the list that `--list` prints. */
 import { requirePowerOfTwo } from '../../arena.ts';
-import { commandLine } from '../../io/command-line.ts';
 import { listed } from '../../io/counted.ts';
 import { table } from '../../io/table.ts';
 import type { Registry } from '../../kernel/registry.ts';
@@ -133,7 +132,7 @@ function sectionsWith(
   const names = [...texts.keys()];
   const lacking = (section: SectionSpec): string[] =>
     names.filter((name) => !parametersOf(section, registry, asked && subjects).has(name));
-  const hint = `${commandLine(`lab:${lab.name}`, '--list')} lists the parameters of each section.`;
+  const hint = 'To see the parameters of each section, use --list instead of --param.';
   if (asked === undefined) {
     const complete = sectionsForWorkload(lab).filter((section) => lacking(section).length === 0);
     const preference = ({ workload, x, y }: SectionSpec): number => {
