@@ -1,5 +1,5 @@
 /** The typed arrays and ArrayBuffers in a message. */
-import type { FieldPath } from '../../src/contract.ts';
+import type { FieldPath, MessageShape, MessageWay } from '../../src/contract.ts';
 
 type Binary = NodeJS.TypedArray | ArrayBuffer;
 
@@ -12,6 +12,11 @@ export function binaryAt(message: unknown, path: FieldPath): Binary {
 export function bufferAt(message: unknown, path: FieldPath): ArrayBuffer {
   const binary = binaryAt(message, path);
   return ArrayBuffer.isView(binary) ? (binary.buffer as ArrayBuffer) : binary;
+}
+
+/** Returns the mean size of a single message on its way. A port holds the whole buffer behind a view. */
+export function queuedBytes({ isUnbounded }: MessageWay, { meanBytes, meanSurplusBytes = 0 }: MessageShape): number {
+  return isUnbounded ? meanBytes + meanSurplusBytes : meanBytes;
 }
 
 /** Copies the buffer at the end of the path, and the objects that lead to it. */

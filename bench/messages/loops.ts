@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import type { MessageShape, MessageWay, Params, RingSpec, ScenarioSpec, Traffic } from '../../src/contract.ts';
 import { PROJECT } from '../../src/io/paths.mjs';
 import type { FoundScenario } from '../../src/kernel/registry.ts';
+import { queuedBytes } from './buffers.ts';
 import { connect, type MessageSource } from './ends.ts';
 import { scheduleOf } from './schedule.ts';
 
@@ -33,7 +34,9 @@ export async function loopFor(
       const obstacle = obstacleFor(subject, shape);
       if (obstacle !== undefined) return `it cannot carry this message, because ${obstacle}`;
       const { producers, messagesInRow } = trafficOf(shape, params);
-      if (producers * messagesInRow * shape.meanBytes > MAX_BYTES_IN_ROW)
+      // The views in a batch share their buffers.
+      const bytes = isBatched(params) ? shape.meanBytes : queuedBytes(subject.messages as MessageWay, shape);
+      if (producers * messagesInRow * bytes > MAX_BYTES_IN_ROW)
         return `the producers’ bursts or batches must have at most ${MAX_BYTES_IN_ROW / 2 ** 20} MiB together`;
       if (isBatched(params) && shape.blockLength !== undefined && subject.messages?.obstacle === 'ring')
         return 'a ring takes its blocks one at a time';

@@ -3,6 +3,7 @@
 import { relax, STAY_AWAY } from '../../src/atomics/backoff.ts';
 import type { i32, RingSpec, ScenarioSpec, Words } from '../../src/contract.ts';
 import { NAP, PARAM, STOP } from '../../src/lab/harness/protocol.ts';
+import { queuedBytes } from './buffers.ts';
 import { announce, COMMON, checkReceived, end, expectsMore, MAX_PRODUCERS, RECEIVED, SENT } from './ends.ts';
 
 const BATCH: i32 = PARAM;
@@ -37,7 +38,7 @@ export function produce(words: Words, control: Words, mine: Words, self: i32): v
 }
 
 function usualInFlight(): number {
-  return Math.min(IN_FLIGHT.maxMessages, IN_FLIGHT.maxBytes / end.shape.meanBytes);
+  return Math.min(IN_FLIGHT.maxMessages, IN_FLIGHT.maxBytes / queuedBytes(end.way, end.shape));
 }
 
 function roundLength(mine: Words): i32 {

@@ -16,6 +16,8 @@ export interface MessageShape {
   readonly count: number;
   /** The mean size of a structured clone. */
   readonly meanBytes: number;
+  /** The mean size of the rest of the buffers behind its views, which `postMessage` copies too. Absent: there is none. */
+  readonly meanSurplusBytes?: number;
   /** The capacity of a channel that takes the longest message. */
   readonly channelBytes: number;
   /** The `type` of a channel, if the messages are flat records. */

@@ -22,6 +22,8 @@ export interface Found<Spec> {
   readonly spec: Spec;
   /** Of the code that runs, if that is not the file with its imports. */
   readonly hash?: string;
+  /** For a benchmark loop: the hash of a user's code that creates its input. */
+  readonly inputHash?: string;
   /** The file that readers are shown, if `path` only calls it. */
   readonly source?: string;
   /** The `threads` of a user's scenario, as a result file stores them. */

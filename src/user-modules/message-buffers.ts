@@ -2,6 +2,7 @@
 import { types } from 'node:util';
 import type { BufferField, FieldPath, MessageShape } from '../contract.ts';
 import { ownEntries } from '../io/own-data.ts';
+import { sum } from '../stats/sum.ts';
 
 /** Buffers that lie deeper are copied. */
 const MAX_DEPTH = 3;
@@ -28,6 +29,15 @@ export function commonBuffers(messages: readonly unknown[]): Buffers {
   if (new Set(binaries.map(bufferOf)).size < binaries.length)
     return { ...common, whyNoTransfer: 'the same buffer is used again' };
   return common;
+}
+
+/** Returns how many bytes a structured clone copies outside the message's typed arrays, because it takes their whole buffers. */
+export function surplusBytesOf(message: unknown): number {
+  const copied = buffersIn(message, [])
+    .map(({ binary }) => binary)
+    .filter((binary) => types.isArrayBuffer(bufferOf(binary)));
+  const lengthOf = (all: readonly { byteLength: number }[]): number => sum(all.map(({ byteLength }) => byteLength));
+  return Math.max(0, lengthOf([...new Set(copied.map(bufferOf))]) - lengthOf(copied));
 }
 
 function buffersIn(value: unknown, path: FieldPath): Found[] {

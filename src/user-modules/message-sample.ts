@@ -7,7 +7,7 @@ import { channel } from '../library/index.ts';
 import { describe } from '../library/queues/fields.ts';
 import { sum } from '../stats/sum.ts';
 import { withPlace } from './error-place.ts';
-import { commonBuffers } from './message-buffers.ts';
+import { commonBuffers, surplusBytesOf } from './message-buffers.ts';
 import type { MessageFunction } from './message-export.ts';
 import { declaredTypes } from './message-types.ts';
 import { thrownText } from './thrown.ts';
@@ -27,6 +27,7 @@ interface Sampled {
   readonly original: unknown;
   readonly clone: unknown;
   readonly bytes: number;
+  readonly surplusBytes: number;
 }
 
 export function inspectMessage(message: unknown): { readonly message: MessageShape } | { complaints: string[] } {
@@ -46,6 +47,7 @@ export function sampleShape(message: MessageFunction): MessageShape {
   const sample = takeSample(message);
   const sizes = sample.map(({ bytes }) => bytes);
   const meanBytes = Math.ceil(sum(sizes) / sample.length);
+  const meanSurplusBytes = Math.ceil(sum(sample.map(({ surplusBytes }) => surplusBytes)) / sample.length);
   const maxBytes = Math.max(...sizes);
   const hasOneSize = maxBytes <= 1.1 * meanBytes;
   const cachedCount = Math.max(OF_ONE_SIZE.minCount, Math.floor(OF_ONE_SIZE.maxBytes / meanBytes));
@@ -55,6 +57,7 @@ export function sampleShape(message: MessageFunction): MessageShape {
   return {
     count: Math.min(MAX_SENT, sample.length, hasOneSize ? cachedCount : MAX_SENT),
     meanBytes,
+    ...(meanSurplusBytes > 0 && { meanSurplusBytes }),
     channelBytes,
     ...declared,
     ...buffers,
@@ -73,7 +76,7 @@ function takeSample(message: MessageFunction): Sampled[] {
   while (sample.length < INSPECTED.maxCount && totalBytes < INSPECTED.maxBytes && performance.now() < endMs) {
     const sampled = sampleAt(message, sample.length);
     sample.push(sampled);
-    totalBytes += sampled.bytes;
+    totalBytes += sampled.bytes + sampled.surplusBytes;
   }
   return sample;
 }
@@ -86,8 +89,13 @@ function sampleAt(message: MessageFunction, index: number): Sampled {
   } catch (error) {
     throw new Complaint(withPlace(error, `${call} throws ${thrownText(error)}`));
   }
-  if (original === undefined)
-    throw new Complaint(`${call} returns undefined. To return an object, put it in parentheses: (i) => ({ id: i }).`);
+  if (original === undefined) {
+    const cure =
+      index === 0
+        ? 'To return an object, put it in parentheses: (i) => ({ id: i }).'
+        : 'To repeat a list of messages, write (i) => list[i % list.length].';
+    throw new Complaint(`${call} returns undefined. ${cure}`);
+  }
   if (types.isPromise(original)) throw new Complaint(`${call} returns a promise: make it synchronous.`);
   let clone: unknown;
   try {
@@ -96,9 +104,15 @@ function sampleAt(message: MessageFunction, index: number): Sampled {
     throw new Complaint(`What ${call} returns cannot be copied to another thread: ${(error as Error).message}`);
   }
   const bytes = bytesOf(clone);
-  if (bytes > MAX_MESSAGE_BYTES)
-    throw new Complaint(`${call} returns ${bytes} bytes, and the limit is ${MAX_MESSAGE_BYTES / 2 ** 20} MiB.`);
-  return { original, clone, bytes };
+  const surplusBytes = surplusBytesOf(clone);
+  const limit = `the limit is ${MAX_MESSAGE_BYTES / 2 ** 20} MiB`;
+  if (bytes > MAX_MESSAGE_BYTES) throw new Complaint(`${call} returns ${bytes} bytes, and ${limit}.`);
+  if (bytes + surplusBytes > MAX_MESSAGE_BYTES)
+    throw new Complaint(
+      `${call} has a view, whose whole buffer postMessage copies. That makes ${bytes + surplusBytes} bytes, and ${limit}. ` +
+        'Return a copy of the view, such as new Uint8Array(view).',
+    );
+  return { original, clone, bytes, surplusBytes };
 }
 
 function bytesOf(clone: unknown): number {

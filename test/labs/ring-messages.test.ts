@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import ringbuf from '../../labs/ringbuf/lab.ts';
 import { readRun } from '../../src/cli/lab/gallery.ts';
+import { differInCode, differInScenario } from '../../src/compare/other-code.ts';
 import { conclude } from '../../src/lab/conclude/conclude.ts';
 import type { PlannedCell } from '../../src/lab/plan/plan.ts';
 import { channel, ring } from '../../src/library/index.ts';
@@ -159,6 +160,32 @@ describe('a user’s message', () => {
     expect(headline).toContain('No way keeps up');
   });
 
+  test('a comparison notices another message, also on one machine', async () => {
+    const caseOf = async (file: string) => {
+      const record = concludedFrom(await plan(file, '--subjects', 'channel'), () => 1000);
+      return { record, cell: record.cells[0] };
+    };
+    const [first, copy, other] = await Promise.all(
+      ['i', 'i', '"x" + i'].map((value) => caseOf(fileWith(`export const message = (i) => ${value};`))),
+    );
+    for (const differ of [differInScenario, differInCode])
+      expect([differ([first, copy]), differ([first, other])]).toEqual([false, true]);
+  });
+
+  test('the table says that postMessage copies the whole buffer behind a view', async () => {
+    const file = fileWith(
+      'const all = new Uint8Array(2 ** 20); export const message = (i) => all.subarray(i, i + 64);',
+    );
+    const [{ onScreen }] = concludedFrom(await plan(file), () => 1000).overview.tables;
+    expect(onScreen?.notes.join()).toMatch(/postMessage copies the whole buffer.* 1,048,512 bytes/);
+    const { cells } = (await plan(file, '--param', 'burstItems=1000', '--subjects', 'post-message')).plan;
+    expect(cells.map(({ params }) => params.batchNs > 0)).toEqual([true]); // sent singly, a burst would take 1 GiB
+  });
+
+  test('parameters that do not go together lead to --list, and to no unknown lab', async () => {
+    await expect(plan(nested, '--param', 'itemsPerSecond=1k,batch=10')).rejects.toThrow(/use --list instead/);
+  });
+
   test('a batch of one message is not measured', async () => {
     const { plan: slow } = await plan(nested, '--param', 'itemsPerSecond=500');
     expect(slow.cells.map(({ params }) => params.batchNs)).toEqual([0, 0]);
@@ -176,6 +203,8 @@ describe('a user’s message', () => {
   test.for([
     ['export const message = { id: 1 };', /to be a function/],
     ['export const message = (i) => { id: i };', /message\(0\) returns undefined/],
+    ['export const message = (i) => ["a", "b"][i];', /message\(2\) returns undefined.*i % list.length/],
+    ['export const message = () => new Uint8Array(2 ** 25).subarray(0, 8);', /whole buffer.*16 MiB/],
     ['export const message = async (i) => i;', /promise/],
     ['export const message = (i) => ({ done: i === 7 ? () => {} : null });', /message\(7\).*cannot be copied/],
     ['export const message = (i) => i.a.b;', /message\(0\) throws TypeError.*:1\)/],

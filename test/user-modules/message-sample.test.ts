@@ -42,6 +42,15 @@ test.for<[string, RegExp, (i: number) => unknown]>([
   expect(sampleShape(message).obstacles).toHaveProperty(way, expect.stringMatching(reason));
 });
 
+test('the whole buffer behind a view counts towards the size of the sample, unless it is shared', () => {
+  const file = new Uint8Array(2 ** 22);
+  const views = sampleShape(() => ({ head: file.subarray(0, 16), body: file.subarray(16, 64) }));
+  expect(views.count).toBeLessThanOrEqual(16);
+  expect(views.meanSurplusBytes).toBe(2 ** 22 - 64);
+  const shared = new Uint8Array(new SharedArrayBuffer(2 ** 25), 0, 8);
+  expect(sampleShape(() => shared).meanSurplusBytes).toBeUndefined();
+});
+
 test('buffers are found in nested objects and arrays', () => {
   const { buffers, obstacles } = sampleShape(() => ({ planes: [new Uint8Array(8)], raw: new ArrayBuffer(8) }));
   expect(buffers).toEqual([

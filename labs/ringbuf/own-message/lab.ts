@@ -1,6 +1,7 @@
 /** `lab:ringbuf ./message.js`: every way that can carry a user's message, at full speed or at a fixed rate. */
 import { loopFor, obstacleFor } from '../../../bench/messages/loops.ts';
 import {
+  counted,
   type LabSpec,
   listed,
   type MessageFile,
@@ -19,7 +20,7 @@ const BATCH_NS = 1e6;
 /** Garbage collection is a part of a message's cost, and a shorter trial may have none. */
 const TRIAL_MS = 250;
 
-export async function ownMessageLab({ name, prepared, shape, ways, named }: MessageFile): Promise<LabSpec> {
+export async function ownMessageLab({ name, prepared, hash, shape, ways, named }: MessageFile): Promise<LabSpec> {
   const loops = [
     await loopFor('stream.ts', { name: FULL_SPEED, source: prepared, shape }),
     await loopFor('load.ts', { name: AT_RATE, source: prepared, shape }),
@@ -39,11 +40,15 @@ export async function ownMessageLab({ name, prepared, shape, ways, named }: Mess
     defaultBudgetS: () => 40,
     own: {
       subjects: ways,
-      scenarios: loops.map(({ path, spec }) => ({ path, spec: { ...spec, preferredTrialMs: TRIAL_MS } })),
+      scenarios: loops.map(({ path, spec }) => ({
+        path,
+        inputHash: hash,
+        spec: { ...spec, preferredTrialMs: TRIAL_MS },
+      })),
     },
     experiment: { added: measured, named: [] },
     overview: {
-      tables: tablesFor(name, shape, named ? [] : whyLeftOut(ways, shape)),
+      tables: tablesFor(name, shape, [...(named ? [] : whyLeftOut(ways, shape)), ...viewNote(shape)]),
       recommend: (found) => adviceOnOwnMessage(found, shape),
       ranksByTime: false,
     },
@@ -75,6 +80,14 @@ export async function ownMessageLab({ name, prepared, shape, ways, named }: Mess
       }),
     ],
   };
+}
+
+function viewNote({ meanBytes, meanSurplusBytes = 0 }: MessageFile['shape']): string[] {
+  if (meanSurplusBytes <= meanBytes) return [];
+  return [
+    `postMessage copies the whole buffer behind a view, which adds ${counted(meanSurplusBytes, 'byte')} to a single message. ` +
+      'Sending new Uint8Array(view) avoids that.',
+  ];
 }
 
 function whyLeftOut(ways: MessageFile['ways'], shape: MessageFile['shape']): string[] {

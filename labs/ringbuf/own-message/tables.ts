@@ -26,8 +26,8 @@ const P99_LATENCY: Quantity = {
   measure: (found, row, than) => (typicalP99(row.cell) === null ? TAIL : TYPICAL_P99).measure(found, row, than),
 };
 
-/** @param leftOut - a sentence for the ways that cannot carry the message. */
-export function tablesFor(file: string, shape: MessageShape, leftOut: readonly string[]): TableSpec[] {
+/** @param notes - sentences about the message, such as which ways cannot carry it. */
+export function tablesFor(file: string, shape: MessageShape, notes: readonly string[]): TableSpec[] {
   const common = { namesBackend: true, namedParams: ['batch', 'batchNs', 'itemsPerSecond', 'burstItems'] } as const;
   return [
     {
@@ -44,7 +44,7 @@ export function tablesFor(file: string, shape: MessageShape, leftOut: readonly s
         { name: 'p99 latency', quantity: P99_LATENCY, text: unlessSaturated },
       ],
       bars: 'none',
-      note: (found) => [...leftOut, ...spacingNote(found)].join(' ') || undefined,
+      note: (found) => [...notes, ...spacingNote(found)].join(' ') || undefined,
       reportNote: () =>
         'The sender’s CPU time is that of its calls to send, without creating the messages. The receiver’s includes waking up. ' +
         'Latency counts from when a message was due.',
@@ -56,7 +56,7 @@ export function tablesFor(file: string, shape: MessageShape, leftOut: readonly s
       section: sectionsFor(FULL_SPEED),
       quantity: RATE,
       rows: (found) => rowsOf(found, FULL_SPEED, shape),
-      note: () => [...leftOut, 'For the CPU time at your rate, add --param itemsPerSecond=50k.'].join(' '),
+      note: () => [...notes, 'For the CPU time at your rate, add --param itemsPerSecond=50k.'].join(' '),
       reportNote: () => 'Creating the messages is not counted.',
     },
   ];

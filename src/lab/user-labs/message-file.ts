@@ -16,8 +16,7 @@ export function messageFile(
     .map((found) => {
       // The producers load the user's file, which may do anything to their threads.
       const peer: Peer = { ...(found.spec.peer as Peer), isolation: 'visit' };
-      // A comparison marks two cases whose messages come from different code.
-      return { ...found, spec: { ...found.spec, peer }, hash: hashOf(prepared) };
+      return { ...found, spec: { ...found.spec, peer } };
     });
-  return { name: basename(path), prepared, shape, ways };
+  return { name: basename(path), prepared, hash: hashOf(prepared), shape, ways };
 }
