@@ -9,8 +9,10 @@ import { directionBeyond, MAX_TIE_RATIO } from '../../src/results/values/contest
 /** A finding holds in JavaScript too if its speedup there is more than a tie, and at least this share of that in WebAssembly. */
 const MIN_SHARE = 0.5;
 
+const THAT: Change = { change: 'that', of: 'it' };
+
 /** Returns a remark if the run shows that the speedup of one case over another holds only in WebAssembly. */
-export function remarkOnJavaScript(found: Findings, of: Filter, than: Filter): string | undefined {
+export function remarkOnJavaScript(found: Findings, of: Filter, than: Filter, change = THAT): string | undefined {
   const [wasm, wasmBaseline] = [of, than].map((filter) => pick(found, { ...filter, backend: 'wasm' }));
   const [js, jsBaseline] = [of, than].map((filter) => pick(found, { ...filter, backend: 'js' }));
   if (!wasm || !wasmBaseline || !js || !jsBaseline) return undefined;
@@ -20,7 +22,7 @@ export function remarkOnJavaScript(found: Findings, of: Filter, than: Filter): s
   const outcome = versus(found, js, jsBaseline);
   const holds = outcome?.kind === 'gain' && outcome.figure.estimate > MAX_TIE_RATIO && share.estimate >= MIN_SHARE;
   if (outcome === undefined || holds) return undefined;
-  return outcomeClause(outcome, { setting: 'In JavaScript', change: 'that', of: 'it' });
+  return outcomeClause(outcome, { ...change, setting: 'In JavaScript' });
 }
 
 /** Limits a finding to WebAssembly if the case ran there. A simulation has no JavaScript to tell it from. */

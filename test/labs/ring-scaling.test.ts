@@ -105,6 +105,16 @@ test.for([
   expect(findings.map(findingText).find((text) => text.includes('backoff makes spsc-cached'))).toMatch(ending);
 });
 
+test('the headline turns to JavaScript only after all that it says about WebAssembly', () => {
+  const { findings } = run({ shape: {} }, ['one-at-a-time'], (subject, { backend }) => {
+    if (subject === 'spsc-cached') return backend === 'js' ? 50 : 10;
+    return subject === 'spsc-padded' ? 300 : 100;
+  });
+  expect(findingText(findings[0])).toMatch(
+    /10x as fast\. Padding alone makes it 3\.0x as slow\. In JavaScript, both together make it 2\.0x as fast\.$/,
+  );
+});
+
 test('the first table states its backoff once', () => {
   const { record } = inventedScreen('ringbuf', { shape: {}, sections: ['one-at-a-time'] }, () => 100);
   const [{ caption, notes }] = record.overview.tables;
