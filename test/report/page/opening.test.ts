@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { renderPage } from '../../../src/report/page/page.ts';
 import { MODEL_ERROR_SENTENCE } from '../../../src/results/caveats/model-error.ts';
 import type { LabResult } from '../../../src/results/format/schema.ts';
+import { recordedRun } from '../../results/recorded-runs.ts';
 import { advisedRecord, CODE, HEADLINE, HOST_WARNING, simulated } from '../advised-record.ts';
 
 const record = advisedRecord();
@@ -77,4 +78,9 @@ test('the main chart is of the section with the headline’s cases, whose rows i
   const page = await renderPage({ ...record, sections, overview }, { fileName: '', sha256: '' });
   expect(/<figure id="([^"]*)"/.exec(page)?.[1]).toBe('s-t8-strategies');
   expect(page.match(/"shaded\d"/g)).toEqual(['"shaded4"']);
+});
+
+test('the two titles of the opening chart stay apart as plain text, which its saved picture has', async () => {
+  const [, caption] = /<p class="caption">(.*?)<\/p>/.exec(await bodyOf(recordedRun('xeon-4s.locks'))) ?? [];
+  expect(caption.replace(/<\/?b>/g, '')).toBe('Throughput by thread count (Scaling with threads)');
 });
