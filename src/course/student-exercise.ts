@@ -9,7 +9,7 @@ import { ContractError } from '../kernel/registry.ts';
 import type { FoundExercise } from './find.ts';
 import { graderFiles, isFile, listedFiles, studentDeclaration } from './grader-files.ts';
 import { type Files, folderFiles, imageType } from './handed-out.ts';
-import { studentHandout } from './starter.ts';
+import { studentHandout, studentMarkdown } from './starter.ts';
 import { rejectUseOfSolutions, withheldSolution } from './withhold.ts';
 
 const HTML_IMAGE = /<img\s(?:[^>]*?\s)?src\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s>]+))/gi;
@@ -29,13 +29,10 @@ export async function studentExercise(found: FoundExercise, hasSolution: boolean
     ...(hasSolution ? [] : withheldSolution(found)),
   ]);
   if (!hasSolution) rejectUseOfSolutions([found], await bundled(join(folder, 'exercise.ts'), changed));
-  const paths = new Set([
-    ...graderFiles(found),
-    ...listedFiles(found),
-    ...imagesOf(found),
-    solution,
-    ...changed.keys(),
-  ]);
+  const [ofGrader, listed] = [graderFiles(found), listedFiles(found)];
+  for (const path of listed)
+    if (path.endsWith('.md') && !ofGrader.includes(path)) changed.set(path, studentMarkdown(path));
+  const paths = new Set([...ofGrader, ...listed, ...imagesOf(found), solution, ...changed.keys()]);
   paths.delete(handout); // the template has it without its answers
   const files: Files = new Map();
   for (const path of paths) {
