@@ -16,6 +16,8 @@ const METADATA = z.record(z.string(), z.object({ ':submitters': z.array(SUBMITTE
 
 /** The failsafe schema keeps every value as text. The check for repeated keys takes quadratic time, and aliases are not expanded. */
 const YAML_OPTIONS = { schema: 'failsafe', uniqueKeys: false, maxAliasCount: -1, logLevel: 'error' } as const;
+/** An alias after this marker could not refer to an anchor before it. */
+const DOCUMENT_END = /^\.\.\.$/gm;
 const FIX = 'export the submissions again';
 
 /** Returns the names of the submitters by their folder, or why they cannot be read. A group has several. */
@@ -43,7 +45,7 @@ export function gradescopeNames(content: Buffer | UnreadableFile): Map<string, s
 
 /** After a grader's output that ends in empty lines, Gradescope may end the YAML document and go on in another. */
 function valuesIn(text: string): unknown[] {
-  const values = parseAllDocuments(text, YAML_OPTIONS).map((document) => {
+  const values = parseAllDocuments(text.replaceAll(DOCUMENT_END, ''), YAML_OPTIONS).map((document) => {
     if (document.errors.length > 0) throw document.errors[0];
     return document.toJS(YAML_OPTIONS);
   });

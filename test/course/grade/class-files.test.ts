@@ -62,6 +62,16 @@ test.for(['...\n', '---\n', '...\n---\n'])('the metadata may have several docume
   expect(names).toEqual({ submission_11: 'Zoë', submission_12: 'Ben' });
 });
 
+test('an alias may refer to an anchor before the end of a document', async () => {
+  const names = await namesIn({
+    'submission_metadata.yml':
+      'submission_11:\n  :submitters:\n  - :name: Zoë\n  :zone: &1 UTC\n...\nsubmission_12:\n  :submitters:\n  - :name: Ben\n  :zone: *1\n',
+    'submission_11/answers.md': '',
+    'submission_12/answers.md': '',
+  });
+  expect(names).toEqual({ submission_11: 'Zoë', submission_12: 'Ben' });
+});
+
 test('an export is found in its zip file, even with one submission', async () => {
   const zip = await zipOf({
     'assignment_5_export/submission_metadata.yml': METADATA,
