@@ -84,9 +84,10 @@ test.each([
     ...Object.fromEntries(inFolder),
     'CS_240_001_Lab1/notes.txt': 'Due on Monday.',
     'CS_240_001_Lab1.zip': zipFile(inFolder),
+    'CS_240_001_Lab1 (1).zip': zipFile(inFolder),
     'download.zip': zipFile(runs),
   });
-  for (const named of ['CS_240_001_Lab1', 'CS_240_001_Lab1.zip', 'download.zip']) {
+  for (const named of ['CS_240_001_Lab1', 'CS_240_001_Lab1.zip', 'CS_240_001_Lab1 (1).zip', 'download.zip']) {
     const collected = await collectIn(folder, named);
     expect([rowsIn(collected), collected.missing]).toEqual([rows, []]);
   }
@@ -127,6 +128,12 @@ test('a folder around the class is named as the only student', async () => {
   const notesOf = ({ summary, collection }: Collected) => summaryNotes(summary, collection).join();
   expect(notesOf(await collectFolder(folder))).toContain('one student, class.');
   expect(notesOf(await collectIn(folder, 'class'))).not.toContain('one student');
+});
+
+test('a folder of another name in an archive cannot be named, so the advice is to unpack it', async () => {
+  const folder = folderWith({ 'week1.zip': zipFile(runsAt(['class/anna.json', 'class/ben.json'])) });
+  const { summary, collection } = await collectIn(folder, 'week1.zip');
+  expect(summaryNotes(summary, collection).join()).toMatch(/one student, class\..*unpack/i);
 });
 
 test('runs with different labels are never averaged, and a row says how many runs it has', async () => {

@@ -83,7 +83,7 @@ function withoutWrapper(parts: readonly string[], named: string): readonly strin
   const below = (path: readonly string[], isWrapper: (name: string) => boolean): readonly string[] =>
     path.length > 1 && isWrapper(path[0].normalize()) ? path.slice(1) : path;
   const packed = ARCHIVE.test(named) ? basename(named).replace(EXTENSIONS, '').normalize() : undefined;
-  const inArchive = below(parts, (name) => name === packed);
+  const inArchive = below(parts, (name) => name === packed || name === packed?.replace(SECOND_DOWNLOAD, ''));
   return below(inArchive, (name) => GRADESCOPE_EXPORT.test(name));
 }
 

@@ -113,7 +113,7 @@ export function summaryNotes({ machines, groups }: Summary, { methods, excluded 
   return [
     otherStudents.length === 0 &&
       hasFolderOfRuns &&
-      `All runs count as those of one student, ${student}. If that is a folder or archive with several students, name it on the command line.`,
+      `All runs count as those of one student, ${student}. If that is a folder or archive with several students, name it on the command line. If it lies in an archive, unpack that first.`,
     columns.some(({ withOtherCode }) => withOtherCode.length > 0) &&
       `${DIFFERS_MARK}: measured with different code than the unmarked times of its column.`,
     busy > 0 &&
