@@ -1,6 +1,6 @@
 /** A thread gets a structured clone of what `setup` returns. This restores what the clone loses, or says what it cannot restore. */
 import { types } from 'node:util';
-import { MessagePort } from 'node:worker_threads';
+import { MessageChannel, MessagePort } from 'node:worker_threads';
 import { collectionEntries, ownEntries, ownValue, prototypeChain } from '../io/own-data.ts';
 import { sharedRanges } from '../machine/memory/shared-ranges.ts';
 

@@ -44,9 +44,9 @@ test('an interrupted run without a recommendation has each interval in its compa
   const record = concluded(planned.lab, { ...measured, complete: false }, []);
   const lines: string[] = [];
   printResult(outputTo(lines), record, screenOf(planned.lab, record, { ...planned.request, verbose: false }), {});
-  expect([record.headline, record.overview.choice]).toEqual([expect.stringContaining('not clearly'), undefined]);
-  const withIntervals = lines.filter((line) => line.includes('(95 % CI '));
-  expect(withIntervals.map((line) => line.replace(/ \(95 % CI .*?\)/, ''))).toEqual([sentences(record)[0]]);
+  const undecided = expect.stringMatching(/may be faster or slower than b \([\d.]+x to [\d.]+x/);
+  expect([record.headline, record.overview.choice]).toEqual([undecided, undefined]);
+  expect(lines.filter((line) => /95 % CI|x to /.test(line))).toEqual([sentences(record)[0]]);
 });
 
 test('an ignored parameter is named before the run, and not again', () => {
