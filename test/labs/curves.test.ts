@@ -1,6 +1,9 @@
 /** The curves with which the labs on locks, counters, barriers and speedup open, from invented times. */
 import { describe, expect, test } from 'vitest';
+import { readLabRun } from '../../src/cli/lab/gallery.ts';
 import { findLabs } from '../../src/lab/find.ts';
+import { tableEntries } from '../../src/report/page/table-csv.ts';
+import { screenTables } from '../../src/report/terminal/screen-tables.ts';
 import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
 import { concludedFrom, plannedFor, sentences } from '../lab/invented-experiments.ts';
 import { invent, withFigures } from './invented-runs.ts';
@@ -172,6 +175,20 @@ describe('in a simulation, a finding names only differences beyond the model’s
     });
     expect(findingText(finding)).toMatch(/cas-loop loses 94\s%.* fetch-add only 50\s%/);
   });
+});
+
+test('a simulated lock curve shows its throughputs beside “changes hands”, and saves both as simulated', async () => {
+  const [curve] = (await readLabRun('locks', 'simulated')).overview.tables;
+  expect(screenTables([curve])[0].table.heads).toEqual(['1', '2', '4', '8', '16', 'changes hands']);
+  expect(tableEntries(curve).filter(({ isSimulated }) => !isSimulated)).toEqual([]);
+});
+
+test('a curve that still rises beyond a boundary is said to bend there', () => {
+  const [, boundary] = findingsOn('counters', { ...LAPTOP, sections: ['adding'] }, (name, { threads }) => {
+    if (name === 'striped') return 10 / Math.min(threads, 9);
+    return name === 'fetch-add' && threads === 16 ? 40 : 10;
+  });
+  expect(findingText(boundary)).toMatch(/From 8 to 16 threads.* The curve also bends there for striped/);
 });
 
 test.for(['locks', 'counters', 'barriers'])('each workload of %s has the threads of its title or its head', (lab) => {

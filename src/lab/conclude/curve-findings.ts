@@ -134,7 +134,7 @@ export function boundaryFinding(table: TableSpec): QuestionSpec {
       const isTime = table.curve?.quantity === 'time';
       return {
         sentence: `${rangeText(sharpest)}, which ${place}, ${isTime ? timeChange(sharpest) : throughputChange(found, sharpest)}`,
-        remarks: [alike.length > 0 ? `That step also hurts ${namesOf(alike)}` : undefined],
+        remarks: [alike.length > 0 ? `The curve also bends there for ${namesOf(alike)}` : undefined],
       };
     },
   );

@@ -40,7 +40,13 @@ export function withCounts(
   const inserted = <Item>(items: readonly Item[], added: readonly Item[]): Item[] =>
     items.toSpliced(countColumn, 0, ...added);
   const columns = counted.map(
-    ({ quantity }): TableColumn => ({ quantity: quantity.id, better: null, isSpeed: false, isCount: true }),
+    ({ quantity }): TableColumn => ({
+      quantity: quantity.id,
+      better: null,
+      isSpeed: false,
+      isCount: true,
+      ...(table.columns[table.barColumn].isSimulated && { isSimulated: true }),
+    }),
   );
   const rows = table.rows.map((row, at) => {
     const figures = counted.map((own) => own.figures[at]);
