@@ -11,8 +11,9 @@ export async function lockCurvePicture(): Promise<string> {
   const curves = tableCurves(record, 0);
   if (curves === null) throw new Error('The gallery’s simulated run of the lab locks does not open with a curve.');
   const title = 'Locks in a tight loop: acquisitions per second, for all threads together';
-  return curvePicture(
-    { ...curves, title, notes: [`${record.machine.cpu.model}. Both axes are logarithmic.`] },
-    WIDTH_PX,
-  );
+  const notes = [
+    'In parentheses is the share of acquisitions in which the lock changes hands.',
+    `${record.machine.cpu.model}. Both axes are logarithmic.`,
+  ];
+  return curvePicture({ ...curves, title, notes }, WIDTH_PX);
 }

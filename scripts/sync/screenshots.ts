@@ -47,7 +47,7 @@ export const SCREENSHOTS: readonly Screenshot[] = [
   {
     name: 'scaling',
     page: () => reportOf('reports/gallery/xeon-4s.simulated/locks.json.gz', 'locks'),
-    parts: ['#s-threads-scaling'],
+    parts: ['.caption:has(+ #s-threads-scaling)', '#s-threads-scaling'],
   },
   {
     name: 'timeline',
