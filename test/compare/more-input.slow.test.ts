@@ -22,6 +22,12 @@ async function answersOf(...sides: Side[]) {
     shared.flatMap((own) => (verdicts.includes(own.verdict) ? unsized(own.workload) : []));
   return {
     decided: namesOf('same', 'differs'),
+    // A third machine has measured these, and may or may not prefer another strategy.
+    questioned: shared.flatMap((own) =>
+      own.verdict === 'inconclusive' && own.sides[2]?.wrongChoices.some(({ isClear }) => !isClear)
+        ? unsized(own.workload)
+        : [],
+    ),
     changed: namesOf('differs'),
     factors: findings.flatMap(({ factors }) => factors.slice(0, 2)).filter(Boolean).length,
     values: shaded.slice(0, 2).flatMap((own) => own?.table.rows.flatMap(({ cells }) => cells.filter(Boolean)) ?? [])
@@ -38,7 +44,7 @@ describe.each(['locks', 'counters', 'barriers', 'ringbuf', 'speedup'])('%s on bo
   test.each(SIMULATED)('keeps its answers beside %s', async (name) => {
     const after = await answersOf(epyc, xeon, await sideOf(name));
     expect(before.decided).not.toEqual([]);
-    expect(after.decided).toEqual(expect.arrayContaining(before.decided));
+    expect([...after.decided, ...after.questioned]).toEqual(expect.arrayContaining(before.decided));
     expect(after.changed).toEqual(expect.arrayContaining(before.changed));
     expect(after.factors).toBeGreaterThanOrEqual(before.factors);
     expect(after.values).toBeGreaterThanOrEqual(before.values);

@@ -95,7 +95,7 @@ test('comparisons, collections and CSV files have the mark of any run', async ()
   const [latency] = collection.comparisons.values();
   expect([...latency.medians.values()].flatMap(({ marks }) => [...marks])).toEqual(['memory unverified']);
   for (const table of [cellTable, trialTable]) {
-    const marked = [...table([{ from: '', runs }], ['a'])].filter((line) => line.endsWith(',memory unverified,a\n'));
+    const marked = [...table([{ from: '', runs }], ['a'])].filter((line) => line.includes(',memory unverified,a,'));
     expect(marked.length).toBeGreaterThan(0);
     for (const line of marked) expect(line).toMatch(new RegExp(`^${runs[1].record.runId},.*@node1`));
   }

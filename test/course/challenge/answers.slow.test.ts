@@ -118,7 +118,7 @@ test('a racy answer is stopped, and the first one that passes is kept', async ()
 });
 
 test('a simulated challenge is missed by the reference solution, and names its machine', async () => {
-  const { found, workspace } = solve('5.4');
+  const { found, workspace } = solve('5.1');
   const lines: string[] = [];
   const output = Object.assign(silentOutput(), { line: (text = '') => lines.push(text), handleInterrupts() {} });
   const code = await runChallenge(output, found, workspace, { machine: 'xeon-2s', reports: temporaryFolder() });
