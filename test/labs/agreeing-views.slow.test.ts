@@ -10,10 +10,12 @@ import { storedRuns } from './stored-runs.ts';
 const SEED = Number(process.env.SEED ?? 1);
 /** Their tables rest on counts or percentiles that invented runs lack. */
 const COUNTING = ['litmus', 'tail'];
-const labs = [...(await findLabs()).keys()].filter((name) => !COUNTING.includes(name));
+const builtIn = await findLabs();
+const labs = [...builtIn.keys()].filter((name) => !COUNTING.includes(name));
 
 describe.for(['reports/gallery', 'test/results/recorded', externalData('recorded')])('%s', (folder) => {
-  const runs = folder === null ? [] : storedRuns(folder);
+  // A lab from a user's file cannot be concluded again without that file.
+  const runs = folder === null ? [] : storedRuns(folder).filter(([, { lab }]) => builtIn.has(lab.name));
   test('has runs', ({ skip }) => {
     skip(folder === null, NEEDS_DATA);
     expect(runs.length).toBeGreaterThan(0);

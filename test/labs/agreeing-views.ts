@@ -88,7 +88,7 @@ function expectFromTables(
   const numbers =
     sentence
       .replaceAll(/[\d.,]+x/g, '')
-      .replaceAll('95 % CI', '')
+      .replaceAll(/95 % CI|32-bit/g, '')
       .replaceAll(CPU_COUNT, '')
       .match(/(?<![\w-])(?:\d[\d.,]*\d|\d)(?![x\d])/g) ?? [];
   expect(
@@ -145,18 +145,26 @@ function expectLongerIsFaster({ rows, barColumn, barQuantity, title }: OverviewT
   ).toEqual([]);
 }
 
+/** The inverse of an inverse differs in its last bits. */
+function digitsOf({ estimate, low, high }: Pick<Figure, 'estimate' | 'low' | 'high'>) {
+  return [estimate, low, high].map((value) => value?.toPrecision(8));
+}
+
 /** Whatever states a speedup has the interval of the section's table, and so its verdict. */
 function expectOneInterval(record: LabResult) {
+  // The finding of a section that the lab no longer has is kept as it was stored.
+  const retired = labs.get(record.lab.name)!.retiredSections ?? [];
   const figures = record.overview.findings
+    .filter(({ section }) => !retired.includes(section))
     .flatMap(figuresOf)
     .filter(({ quantity, cells }) => quantity === 'speed' && cells.length === 2);
   for (const same of Map.groupBy(figures, ({ cells }) => cells.join()).values())
-    expect(new Set(same.map(({ low, high }) => `${low} ${high}`)).size, same[0].cells.join()).toBe(1);
+    expect(new Set(same.map((figure) => digitsOf(figure).slice(1).join())).size, same[0].cells.join()).toBe(1);
   for (const { baseline, rows } of shownSummaries(record))
     for (const figure of figures.filter(({ cells }) => cells[1] === baseline?.cell.id)) {
       const row = rows.find(({ cell }) => cell.id === figure.cells[0]);
       if (row === undefined) continue;
-      if (!row.cell.simulated) expect(figure).toMatchObject(row.ratio!);
+      if (!row.cell.simulated) expect(digitsOf(figure)).toEqual(digitsOf(row.ratio!));
       expect(isClearGain(record, figure), figure.cells.join()).toBe(row.verdict === 'faster');
     }
 }

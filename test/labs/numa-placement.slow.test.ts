@@ -95,7 +95,7 @@ test('comparisons, collections and CSV files have the mark of any run', async ()
   const [latency] = collection.comparisons.values();
   expect([...latency.medians.values()].flatMap(({ marks }) => [...marks])).toEqual(['memory unverified']);
   for (const table of [cellTable, trialTable]) {
-    const marked = [...table([{ from: '', runs }], ['a'])].filter((line) => line.includes(',memory unverified,a,'));
+    const marked = [...table([{ from: '', runs }], ['a'])].filter((line) => /,memory unverified,a[,\n]/.test(line));
     expect(marked.length).toBeGreaterThan(0);
     for (const line of marked) expect(line).toMatch(new RegExp(`^${runs[1].record.runId},.*@node1`));
   }

@@ -40,5 +40,7 @@ test('without chartjs-node-canvas there is only the page', async () => {
 test('the caption says that a run was simulated or interrupted', async () => {
   vi.mocked(hasPictures).mockReturnValue(false);
   const { chart } = await renderReport({ ...recordedRun('xeon-4s.locks'), complete: false }, SOURCE);
-  expect(chart?.notes.at(-1)).toMatch(/^Locks \(simulated\) · .* · interrupted run$/);
+  expect(chart?.notes.at(-1)).toMatch(
+    /^Locks \(simulated\) · .* · interrupted run · Simulated times typically differ /,
+  );
 });
