@@ -155,7 +155,7 @@ function expectOneInterval(record: LabResult) {
   // The finding of a section that the lab no longer has is kept as it was stored.
   const retired = labs.get(record.lab.name)!.retiredSections ?? [];
   const figures = record.overview.findings
-    .filter(({ section }) => !retired.includes(section))
+    .filter(({ section = '' }) => !retired.includes(section))
     .flatMap(figuresOf)
     .filter(({ quantity, cells }) => quantity === 'speed' && cells.length === 2);
   for (const same of Map.groupBy(figures, ({ cells }) => cells.join()).values())
