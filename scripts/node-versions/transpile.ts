@@ -13,7 +13,7 @@ const IS_MAIN = '(import.meta.filename === process.argv[1])';
 const VITEST_CONFIG = `process.execPath = process.env.NODE_UNDER_TEST;
 const common = { pool: 'forks', maxWorkers: '100%', testTimeout: 200_000 };
 // vi.mock needs Vite's module runner. All other files are loaded by Node.js itself.
-const mocking = { ...common, name: 'mocking', include: ['test/library/polling.isolated.test.js'] };
+const mocking = { ...common, name: 'mocking', include: ['test/library/{output,polling}.isolated.test.js'] };
 const native = {
   ...common,
   name: 'native',
