@@ -12,7 +12,8 @@ import { SvgContext } from './svg-context.ts';
 
 Chart.register(ScatterWithErrorBarsController, PointWithErrorBar, annotation);
 
-const HEIGHT_PX = 300;
+/** With panel heads and two notes, a taller picture shrinks on a slide until its labels are too small. */
+const HEIGHT_PX = 292;
 const LINE_PX = 22;
 const MARGIN_PX = 12;
 
