@@ -370,7 +370,7 @@ test.for(['await threads.close();', ''])('%# chunks that the deadline cuts off f
   expect(await run(SLOW_SINK, main)).toMatchObject({ code: 1, stderr: expect.stringContaining('writes may be lost') });
 });
 
-test('a stream that nobody reads does not keep the program alive', async () => {
+test('an unread stream does not keep the program alive', async () => {
   const tasks = `export default function () {
     const stream = new ReadableStream({ pull: (controller) => controller.enqueue(1) });
     return transfer(stream, [stream]);

@@ -91,7 +91,7 @@ function viewNote({ meanBytes, meanSurplusBytes = 0 }: MessageFile['shape']): st
 }
 
 function whyLeftOut(ways: MessageFile['ways'], shape: MessageFile['shape']): string[] {
-  // Without a buffer, nobody would ask for a transfer.
+  // Only a buffer can be transferred.
   const expected = ways.filter(({ spec }) => spec.messages?.obstacle !== 'transfer' || shape.hasBuffer);
   const byObstacle = Map.groupBy(expected, ({ spec }) => obstacleFor(spec, shape));
   return [...byObstacle].flatMap(([obstacle, alike]) => {

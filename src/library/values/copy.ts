@@ -132,7 +132,7 @@ export class Copy implements Packed {
   }
 
   #reject(part: unknown, key: Key, cause?: unknown): never {
-    // An error only loses the field, so nobody reads this message.
+    // An error only loses the field, so this message is never shown.
     const path = this.#isInError ? [] : (findPath(this.#original, part) ?? [key]);
     const found = path.length > 0 ? `${describePart(part)} in '${path.join('.')}'` : describePart(part);
     throw this.#rules.refuse?.(part, found) ?? cloneError(part, found, cause);
