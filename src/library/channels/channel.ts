@@ -42,8 +42,8 @@ import { copyEncoded, discard, type Encoded, encode, messageCount } from './mess
 
 export interface ChannelOptions extends QueueOptions {
   /**
-   * The size of the buffer in bytes, up to 2³⁰, rounded up to a power of two. A message can take up to an eighth of it.
-   * Default: 1 MiB.
+   * The size of the buffer in bytes, up to 2³⁰, rounded up to a power of two and to at least 64. A message can take up
+   * to an eighth of it. Default: 1 MiB.
    */
   readonly capacity?: number | undefined;
   /** How many threads may send. Default: 1. */

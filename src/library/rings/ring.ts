@@ -19,7 +19,10 @@ import type { ArrayType } from './slots.ts';
 import { type TypedRing, type TypedRingOptions, typedRing } from './typed-ring.ts';
 
 export interface RingOptions extends QueueOptions {
-  /** The number of items that fit, up to 2²⁸, rounded up to a power of two. Default: 1024. */
+  /**
+   * The number of items that fit, rounded up to a power of two and to at least 2. The limit is 2²⁸, or 2¹⁵ for
+   * `ms-queue`. Default: 1024.
+   */
   readonly capacity?: number | undefined;
   /** How many threads may push. Default: 1. */
   readonly producers?: number | undefined;

@@ -27,8 +27,8 @@ export interface TypedRingOptions<Type = ArrayType | Fields<ScalarType>> extends
   /** With a typed array: each item is a block of this many elements. Default: each item is one element. */
   readonly blockLength?: number | undefined;
   /**
-   * The number of items that fit, rounded up to a power of two. They may take up to 1 GiB. Default: 1024, or as many as
-   * fit in 1 MiB, but at least 2.
+   * The number of items that fit, rounded up to a power of two and to at least 2. They may take up to 1 GiB.
+   * Default: 1024, or as many as fit in 1 MiB.
    */
   readonly capacity?: number | undefined;
   /** How many threads may push. `reserve` needs 1. Default: 1. */

@@ -9,6 +9,7 @@ import { signal } from '../../../src/library/waiting/spin.ts';
 import { takeTurn } from '../../../src/library/waiting/turns.ts';
 import batched from '../../../src/ringbuf/spsc-batched.ts';
 import { tryPush } from '../../../src/ringbuf/spsc-cached.ts';
+import { RING_ALGORITHMS } from '../ring-algorithms.ts';
 import { isPending } from './pending.ts';
 
 const { Closed, channel, ring } = library;
@@ -27,6 +28,22 @@ describe('a ring', () => {
   test('holds 1024 items by default, and at least as many as were asked for', () => {
     const rings = [ring(), ring({ capacity: 5 }), ring({ type: Int8Array, capacity: 5 })];
     expect(rings.map(({ capacity }) => capacity)).toEqual([1024, 8, 8]);
+  });
+
+  test.for([
+    ...RING_ALGORITHMS.map(({ name }) => ({ algorithm: name })),
+    { type: Int8Array },
+    { type: Float64Array, producers: 2, consumers: 2 },
+  ])('rounds its capacity up to a power of two and to at least 2, and holds that many items: %o', (options) => {
+    const rings = [1, 2, 3, 100].map((capacity) => ring({ ...options, capacity }));
+    expect(rings.map(({ capacity }) => capacity)).toEqual([2, 2, 4, 128]);
+    const accepted = rings.map((numbers) => Array.from({ length: 200 }, () => numbers.tryPush(1)).indexOf(false));
+    expect(accepted).toEqual([2, 2, 4, 128]);
+  });
+
+  test('with ms-queue has a capacity of at most 2¹⁵', () => {
+    expect(ring({ algorithm: 'ms-queue', capacity: 2 ** 15 }).capacity).toBe(2 ** 15);
+    expect(() => ring({ algorithm: 'ms-queue', capacity: 2 ** 15 + 1 })).toThrow('from 2 to 32768');
   });
 
   test('says how much of a waiting batch it has accepted before it was closed', () => {
