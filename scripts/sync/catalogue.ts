@@ -2,7 +2,7 @@
 
 import { relative, sep } from 'node:path';
 import type { Kind, Source } from '../../src/contract.ts';
-import { markdownTable } from '../../src/io/markdown-table.ts';
+import { anchor, markdownTable } from '../../src/io/markdown-table.ts';
 import { KINDS } from '../../src/kernel/kinds.ts';
 import { type FoundSubject, PROJECT } from '../../src/kernel/registry.ts';
 import { BACKEND_NAMES } from '../../src/results/text/series-style.ts';
@@ -28,6 +28,22 @@ const MIN_SHARING = 3;
 /** Kinds that only measure the machine. No program can use them, so the catalogue only links their folders. */
 export const PROBES: readonly Kind[] = ['signal', 'operation', 'walk', 'litmus'];
 
+/** The heading of each kind's example in docs/reference/algorithm-modules.md. */
+const EXAMPLES: Readonly<Partial<Record<Kind, string>>> = {
+  ring: 'Rings, locks and counters',
+  lock: 'Rings, locks and counters',
+  counter: 'Rings, locks and counters',
+  'record-ring': 'Records of different lengths',
+  register: 'Registers',
+  stack: 'Stacks, deques and maps',
+  deque: 'Stacks, deques and maps',
+  map: 'Stacks, deques and maps',
+  rwlock: 'Reader-writer locks',
+  dispatch: 'Dispatch, eventcounts and barriers',
+  eventcount: 'Dispatch, eventcounts and barriers',
+  barrier: 'Dispatch, eventcounts and barriers',
+};
+
 /**
  * docs/catalogue.md: for each kind a table of its fields, then each subject with its limitations and sources.
  *
@@ -38,7 +54,7 @@ export function renderCatalogue(subjects: readonly FoundSubject[]): string {
   const sections = (Object.keys(KINDS) as Kind[]).flatMap((kind) => {
     const own = subjects.filter(({ spec }) => spec.kind === kind);
     if (own.length === 0 || PROBES.includes(kind)) return [];
-    return [`## Kind \`${kind}\``, ...kindSection(kind, own, cited)];
+    return [`## Kind \`${kind}\``, ...exampleLink(kind), ...kindSection(kind, own, cited)];
   });
   return `# Catalogue
 
@@ -48,6 +64,11 @@ WebAssembly, unless its row names one backend. The [probes](../bench/probes) and
 
 ${sections.join('\n\n')}
 `;
+}
+
+function exampleLink(kind: Kind): string[] {
+  const heading = EXAMPLES[kind];
+  return heading ? [`[${heading}](reference/algorithm-modules.md#${anchor(heading)}) shows how to call these.`] : [];
 }
 
 function kindSection(kind: Kind, subjects: readonly FoundSubject[], cited: Cited): string[] {

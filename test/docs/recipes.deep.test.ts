@@ -1,18 +1,13 @@
 /** The programs of the recipes and of the API reference, as a reader would copy them, with the package as it would be installed. */
 import { execFile } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { parse } from 'acorn';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { PROJECT } from '../../src/kernel/registry.ts';
-
-/** By name. */
-function programsOf(path: string, prefix = ''): Map<string, string> {
-  const blocks = readFileSync(join(PROJECT, path), 'utf8').matchAll(/^```js\n\/\/ (.*)\.mjs\n([\s\S]*?)^```$/gm);
-  return new Map(Array.from(blocks, ([, name, code]) => [prefix + name, code]));
-}
+import { programsOf, promisedOutput } from './documents.ts';
 
 const RECIPES = programsOf('docs/recipes.md');
 const PROGRAMS = new Map([...RECIPES, ...programsOf('docs/reference/api.md', 'api-')]);
@@ -83,8 +78,7 @@ test('no program uses syntax that Node.js 20 lacks', () => {
 test.concurrent.each([...PROGRAMS])('%s.mjs prints what the page says', async (name, code) => {
   writeFileSync(join(folder, `${name}.mjs`), code);
   const { stdout } = await run(process.execPath, [`${name}.mjs`], { cwd: folder });
-  const [, promised] = /console\.log\(.*\); \/\/ (.*)/.exec(code)!;
-  expect(stdout.trim().replaceAll('\n', ', ')).toBe(promised);
+  expect(stdout.trim().replaceAll('\n', ', ')).toBe(promisedOutput(code));
 });
 
 test.skipIf(process.platform === 'win32').for([
