@@ -57,7 +57,7 @@ export const overview: OverviewSpec = {
       ...common,
       of: callTo('new-thread'),
       than: callTo('other-thread'),
-      compares: () => ({ subject: 'Starting a worker', than: 'a task for a thread pool' }),
+      compares: () => ({ subject: 'Starting a worker', than: 'a task for the thread pool Piscina' }),
       cause: 'Each worker creates a V8 isolate and loads its modules.',
     },
   ],

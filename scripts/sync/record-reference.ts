@@ -13,6 +13,9 @@ import { runScript, storeRun } from './run-script.ts';
 
 const SEED = ['--seed', '7'];
 const HEADLINE_SEEDS = ['7', '8', '9', '10', '11'];
+/** The command of docs/guide/messages.md, and its run in the machine's folder. */
+const MESSAGE_FLAGS: readonly string[] = ['docs/examples/message.js', '--param', 'itemsPerSecond=50k', ...SEED];
+export const MESSAGE_RUN: string = 'examples/message.json.gz';
 
 /** Each file is stored when its run ends, so that a later failure keeps it. Returns their paths. */
 export async function recordReference(machine: string): Promise<string[]> {
@@ -24,6 +27,7 @@ export async function recordReference(machine: string): Promise<string[]> {
     // This comes first, because it fails at once without a compiler.
     storeRun(`${folder}/native.json.gz`, runScript('bench:native', SEED)),
     ...(await recordHeadlineLab(folder)),
+    storeRun(`${folder}/${MESSAGE_RUN}`, runScript(`lab:${HEADLINE_LAB}`, MESSAGE_FLAGS)),
     ...labs.map((lab) => storeRun(`${folder}/${lab}.json.gz`, runScript(`lab:${lab}`, SEED))),
     storeRun(`${folder}/suite.json.gz`, runScript('suite', ['--label', machine, ...SEED])),
   ];

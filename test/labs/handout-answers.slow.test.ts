@@ -36,9 +36,6 @@ const UNMEASURED = [
   'speedup 6 length with ring-per-worker',
 ];
 
-/** Their confidence intervals are wider than the tolerance. */
-const TOO_NOISY = ['false-sharing 5 larger factor', 'false-sharing 5 more nanoseconds'];
-
 /** These answers say that machines differ. */
 const MACHINE_DEPENDENT = ['counters 4', 'litmus 3', 'ringbuf 7 throughput'];
 
@@ -103,7 +100,7 @@ function nameOf(lab: string, { question, prediction }: Asked): string {
 function expectAccepted(lab: string, asked: Asked, mark: Partial<Mark> | undefined): void {
   const name = nameOf(lab, asked);
   if (asked.prediction.asks === 'text' || UNMEASURED.includes(name)) return;
-  expect.soft(mark?.verdict, name).toBe(TOO_NOISY.includes(name) ? 'undecided' : 'right');
+  expect.soft(mark?.verdict, name).toBe('right');
 }
 
 function withCasesOf(lab: LabSpec, command: string, record: LabResult): LabResult {

@@ -46,7 +46,7 @@ const DECISIONS: Readonly<Record<string, RegExp>> = {
     /Speedup by length of a unit .* Mandelbrot set is \S+ as fast with 2 threads .* busiest thread does 8\d %.* use team\(\)/,
   structures: /ring\(mpmc-vyukov\) is 2\.0x .* use ring\(\)/,
   tail: /Without hedging.* coordinated omission/,
-  waiting: /Waking a spinning thread is/,
+  waiting: /After a wait of 100 µs, waking a spinning thread is/,
 };
 
 test('every lab has an expected decision', () => {

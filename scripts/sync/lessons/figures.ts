@@ -134,7 +134,7 @@ export const CHARTS: Readonly<Record<string, CostChart>> = {
     ],
     claims: [
       [0, 2, 1.1],
-      [4, 2, 1.1],
+      [4, 2, 1.05],
     ],
   },
   '7-pinning': {

@@ -8,7 +8,7 @@ import type { Cell, LabResult } from '../format/schema.ts';
 
 /** The factors between simulated and measured values, from `machines --check` on the gallery's real machines. */
 export const MODEL_ERRORS = {
-  time: { typical: 1.4, largest: 4.1 },
+  time: { typical: 1.4, largest: 4.4 },
   handoffs: { typical: 1.3, largest: 6.9 },
 } as const;
 
