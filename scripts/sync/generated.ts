@@ -16,9 +16,9 @@ import { cliBlocks } from './cli-reference.ts';
 import { renderCompiled } from './compiled.ts';
 import { readDeclarations } from './declarations.ts';
 import { jsonSchemas } from './json-schemas.ts';
-import { renderMessageScreen, renderRingExcerpt, renderRingScreen } from './lab-screen.ts';
+import { renderMessageScreen, renderMessagesExcerpt, renderRingExcerpt, renderScreen } from './lab-screen.ts';
 import { lessonFiles } from './lessons/lessons.ts';
-import { renderLockCosts, renderLockCostsExcerpt } from './lock-costs.ts';
+import { renderLockCosts } from './lock-costs.ts';
 import { lockCurvePicture } from './lock-curve.ts';
 import { renderMachineComparison } from './machine-comparison.ts';
 import { readHeadlineRuns } from './median-run.ts';
@@ -56,10 +56,10 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
     }),
     withBlocks('README.md', {
       screen: renderRingExcerpt(headline.record),
-      costs: await renderLockCostsExcerpt(),
+      messages: renderMessagesExcerpt(headline.record),
       machines: await renderMachineComparison(),
     }),
-    withBlocks('docs/guide/measuring.md', { screen: await renderRingScreen() }),
+    withBlocks('docs/guide/measuring.md', { screen: await renderScreen(headline.record) }),
     withBlocks('docs/guide/messages.md', { screen: await renderMessageScreen() }),
     withBlocks('docs/reference/simulated.md', {
       errors: await renderModelErrors(registry),

@@ -1,6 +1,6 @@
 /** The screen of a gallery run, as the lab prints it, for the README and the manual. */
 
-import { GALLERY, readRun } from '../../src/cli/lab/gallery.ts';
+import { readRun, referenceFolder } from '../../src/cli/lab/gallery.ts';
 import { printResult, type Screen, screenOf } from '../../src/cli/lab/print.ts';
 import type { Output } from '../../src/cli/terminal/output.ts';
 import { wrapWidth } from '../../src/io/text-width.ts';
@@ -11,32 +11,21 @@ import { screenTables } from '../../src/report/terminal/screen-tables.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
 import { shownTable } from '../../src/results/values/overview-table.ts';
+import { MESSAGE_RUN } from './record-reference.ts';
 import { withRows } from './table-excerpt.ts';
 
 const OPTIONS = { columns: 80, colour: false };
-/** The steps from the textbook ring to the fastest one. */
-const README_RINGS: readonly string[] = [
-  'spsc-lamport',
-  'spsc-padded',
-  'spsc-cached-packed',
-  'spsc-cached',
-  'spsc-adaptive',
-];
-
-/** The reference machine's runs are older than the table of messages. */
-const MANUAL_RUNS = `${GALLERY}/epyc-kvm-2c/manual`;
-
-export async function renderRingScreen(): Promise<string> {
-  return renderScreen((await readRun(`${MANUAL_RUNS}/ringbuf.json.gz`)).record);
-}
+/** The textbook ring, with each of the headline's two changes, and with both. */
+const README_RINGS: readonly string[] = ['spsc-lamport', 'spsc-padded', 'spsc-cached-packed', 'spsc-cached'];
+const README_WAYS: readonly string[] = ['postMessage', 'channel()', 'ring()'];
 
 /** A lab that is made from a user's file cannot be planned again, so this has the words of the run. */
 export async function renderMessageScreen(): Promise<string> {
-  const { record } = await readRun(`${MANUAL_RUNS}/own-message.json.gz`);
+  const { record } = await readRun(`${referenceFolder()}/${MESSAGE_RUN}`);
   return printed(record, { isWhole: false, tables: record.overview.tables });
 }
 
-async function renderScreen(record: LabResult): Promise<string> {
+export async function renderScreen(record: LabResult): Promise<string> {
   const [lab, registry] = await Promise.all([findLab(record.lab.name), discover()]);
   return printed(record, screenOf(lab, record, { verbose: false, registry }));
 }
@@ -55,10 +44,17 @@ export function renderFirstTable(record: LabResult): string {
   return withMainResult([renderOverviewTable(table, OPTIONS), ...caption], record);
 }
 
-/** Returns five rings of the ring lab's first table, with only their measured speeds, and its first finding. */
+/** Returns four rings of the ring lab's first table, with only their measured speeds, and its first finding. */
 export function renderRingExcerpt(record: LabResult): string {
   const [{ table, notes }] = screenTables([withRows(record.overview.tables[0], README_RINGS)]);
   return withMainResult([renderOverviewTable(table, OPTIONS), ...notes], record);
+}
+
+/** Returns the rows of the ring lab's second table that send one message at a time. */
+export function renderMessagesExcerpt(record: LabResult): string {
+  const [{ table, notes }] = screenTables([withRows(record.overview.tables[1], README_WAYS)]);
+  const key = wrapWidth(notes.join(' '), OPTIONS.columns);
+  return ['```text', renderOverviewTable(table, OPTIONS), ...key, '```'].join('\n');
 }
 
 function withMainResult(table: readonly string[], record: LabResult): string {

@@ -1,4 +1,4 @@
-/** The lock lab's curve on a simulated machine, for the README and lesson 2. */
+/** The lock lab's curve on a simulated machine, for lesson 2. */
 import { readLabRun } from '../../src/cli/lab/gallery.ts';
 import { tableCurves } from '../../src/report/page/table-curves.ts';
 import { curvePicture } from './curve-picture.ts';

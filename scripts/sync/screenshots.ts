@@ -13,11 +13,16 @@ import { solvedStub } from '../../src/course/stub.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
 import { renderPage } from '../../src/report/page/page.ts';
-import { COMPARE_ARGUMENTS } from './machine-comparison.ts';
 
 const VIEWPORT = { width: 1280, height: 1000 };
 const PAGE_URL = 'https://crosscore.invalid/';
 const MARGIN_PX = 8;
+/** The command of docs/guide/comparing.md. */
+const COMPARE_ARGUMENTS: readonly string[] = [
+  'reports/gallery/epyc-kvm-2c/locks.json',
+  '--with=zen5-kvm-2c,xeon-kvm-2c',
+  '--names=Zen 3,Zen 5,Xeon',
+];
 const CHROMIUM = process.env.CHROMIUM ?? '/usr/bin/chromium';
 
 interface Screenshot {
@@ -33,7 +38,6 @@ interface Screenshot {
 export const SCREENSHOTS: readonly Screenshot[] = [
   { name: 'report', page: () => referenceReport('ringbuf'), parts: ['h1', '.opening'] },
   { name: 'cache-lines', page: () => referenceReport('ringbuf'), parts: ['#traffic'] },
-  { name: 'locks', page: () => referenceReport('locks'), parts: ['.board'] },
   {
     name: 'comparison',
     page: () => pageOfCommand((out) => ['compare', '--out', out, ...COMPARE_ARGUMENTS]),

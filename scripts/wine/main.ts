@@ -21,7 +21,7 @@ await runTool('wine', 'run a command in a Windows clone of this checkout, under 
   flags: {},
   examples: ['-- npx vitest run test/io', '-- npm run lab:latency -- --quick'],
   notes: [
-    "Without a command, it runs the main lab and the suite, compares that with a Linux run, and then runs an exercise, the README's program, profile with Ctrl-C and the fast tests. That takes about 15 minutes on two CPUs.",
+    "Without a command, it runs the main lab and the suite, compares that with a Linux run, and then runs an exercise, the manual's first program, profile with Ctrl-C and the fast tests. That takes about 15 minutes on two CPUs.",
     'The command gets your environment variables, but no standard input, terminal or shell: use cmd /c.',
     'The clone is C:\\crosscore, with CRLF line endings, and the temporary folder is on drive D. Tests that need Git or links are skipped.',
     `The clone has your uncommitted changes, and is kept until the next run. The exit code is the command's, or ${SETUP_FAILED} if the setup failed.`,

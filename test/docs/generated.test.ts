@@ -5,7 +5,7 @@ import { ROWS } from '../../bench/programs/native/rows.ts';
 import { PROBES, renderCatalogue } from '../../scripts/sync/catalogue.ts';
 import { replaceBlock, withLabScripts } from '../../scripts/sync/generated.ts';
 import { renderRingExcerpt } from '../../scripts/sync/lab-screen.ts';
-import { renderLockCostsExcerpt } from '../../scripts/sync/lock-costs.ts';
+import { renderMachineComparison } from '../../scripts/sync/machine-comparison.ts';
 import { headlineSpeedup, medianRun, readHeadlineRuns } from '../../scripts/sync/median-run.ts';
 import { platformOf } from '../../scripts/sync/record-origin.ts';
 import { renderResults } from '../../scripts/sync/results-page.ts';
@@ -82,19 +82,18 @@ test.each(['README.md', 'docs/results.md'])('%s shows the median run of the ring
   expect(text).toMatch(new RegExp(`of ${ringRuns.length} runs`, 'i'));
 });
 
-test('the README shows five rings with their backoff, and without simulated columns', () => {
+test('the README shows four rings with their backoff, and without simulated columns', () => {
   const [table] = renderRingExcerpt(medianRun(ringRuns).record).split('\n\n');
   const lines = table.split('\n');
-  expect(lines.filter((line) => line.startsWith('  spsc-'))).toHaveLength(5);
+  expect(lines.filter((line) => line.startsWith('  spsc-'))).toHaveLength(4);
   expect(lines.at(-1)).toContain('backs off');
   expect(table).not.toContain('*');
 });
 
-test('the README shows the three costs of the locks that its text describes', async () => {
-  const excerpt = await renderLockCostsExcerpt();
-  for (const text of ['longest', 'busy', '  tas ', '  ticket ', '  futex ', '  mutex() '])
-    expect(excerpt).toContain(text);
-  expect(excerpt).not.toContain('overtaken');
+test('the README compares machines in a few rows without marks or footnotes', async () => {
+  const lines = (await renderMachineComparison()).split('\n').slice(1, -1);
+  expect(lines.length).toBeLessThanOrEqual(6);
+  expect(lines.slice(2).filter((line) => !/^ {2}[a-z -]+( +[\d.]+ [nµm]s){3}$/.test(line))).toEqual([]);
 });
 
 test('of two middle runs, the one with the lower speedup is shown', () => {
@@ -102,11 +101,12 @@ test('of two middle runs, the one with the lower speedup is shown', () => {
   expect(medianRun([higher, lower]).path).toBe(lower.path);
 });
 
-test('the README shows the experiment that its command runs', () => {
-  const [readme, example] = ['README.md', 'docs/examples/increments.js'].map((path) =>
-    readFileSync(join(PROJECT, path), 'utf8').replaceAll('\r', ''),
-  );
-  expect(readme).toContain(example);
+test.each([
+  ['README.md', 'docs/examples/message.js'],
+  ['docs/guide/experiments.md', 'docs/examples/increments.js'],
+])('%s shows the code of %s, which its command runs', (...paths) => {
+  const [page, example] = paths.map((path) => readFileSync(join(PROJECT, path), 'utf8').replaceAll('\r', ''));
+  expect(page).toContain(example);
 });
 
 test('the catalogue says how a peer is used differently', () => {
