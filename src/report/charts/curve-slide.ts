@@ -21,7 +21,7 @@ const ZOOMS = [2, 1.9, 1.75, 1.4];
 export function drawCurveSlide({ headline, cause, curves, origin }: CurveSlide): Buffer {
   return drawSlide((context) => {
     const { title, panels } = curves;
-    const frame = drawFrame(context, { headline, cause, title, notes: [curveNotes(curves), origin] });
+    const frame = drawFrame(context, { headline, cause, title, notes: [curveNotes(curves).join(' '), origin] });
     const top = frame.top + GAP_PX / 2;
     const columns = panelsPerRow(curves);
     const columnPx = CONTENT_PX / columns;

@@ -149,13 +149,13 @@ export function limitLine(label: readonly string[], data: Guide['data'], dash: r
 }
 
 /** Returns how to read the charts, and then their own notes. */
-export function curveNotes({ panels, notes, areCounts }: Curves): string {
-  if (areCounts) return ['The axis of the threads is logarithmic.', ...notes].join(' ');
+export function curveNotes({ panels, notes, areCounts }: Curves): string[] {
+  if (areCounts) return ['The axis of the threads is logarithmic.', ...notes];
   const points = pointsOf(panels);
   const direction = isTime(points[0].value) ? 'lower' : 'higher';
   const hasWhiskers = points.some(({ value: { low, high } }) => low !== high);
   const whiskers = hasWhiskers ? ['Whiskers are 95 % confidence intervals.'] : [];
-  return [`Both axes are logarithmic, and ${direction} is faster.`, ...whiskers, ...notes].join(' ');
+  return [`Both axes are logarithmic, and ${direction} is faster.`, ...whiskers, ...notes];
 }
 
 /** Returns what a panel shows, for readers who cannot see it. */

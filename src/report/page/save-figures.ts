@@ -34,15 +34,13 @@ function filesOf(figure: HTMLElement, charts: readonly ChartSpec[]): Files {
       ...(figure.parentElement?.querySelectorAll(':scope > p') ?? []),
     ];
     const legends = paragraphs.filter((paragraph) => paragraph.matches('.entries'));
-    const caption = captionOf(
-      figure,
-      paragraphs.filter((paragraph) => !legends.includes(paragraph)),
-      true,
-    );
+    const notes = paragraphs.filter((paragraph) => !legends.includes(paragraph)).map(textOf);
+    const caption = captionOf(figure, notes, true);
     return { svg: () => diagramPicture(diagram, caption, legends) };
   }
   const isSimulated = charts.every((chart) => chart.isSimulated);
-  const caption = captionOf(figure, [...figure.querySelectorAll(':scope > figcaption')], isSimulated);
+  const shownNotes = [...figure.querySelectorAll(':scope > figcaption')].map(textOf);
+  const caption = captionOf(figure, [figure.dataset.caption ?? shownNotes].flat(), isSimulated);
   return {
     png: () => chartsPicture(charts, caption),
     csv: () => csvFile(figureCsv(charts.flatMap(chartEntries))),
@@ -53,12 +51,12 @@ function csvFile(text: string): Blob {
   return new Blob([BYTE_ORDER_MARK, text], { type: 'text/csv' });
 }
 
-function captionOf(figure: HTMLElement, paragraphs: readonly Element[], isSimulated: boolean): Caption {
+function captionOf(figure: HTMLElement, notes: readonly string[], isSimulated: boolean): Caption {
   // The lab and the machine, without the links that follow them.
   const parts = [document.querySelector('h1'), document.querySelector('.meta')?.firstChild];
   const origin = parts.map((part) => part?.textContent?.replace(/ · $/, '') ?? '').join(' · ');
   const source = isSimulated ? `This figure is simulated. Report: ${origin}` : origin;
-  return { title: titleOf(figure), notes: [...paragraphs.map(textOf), source] };
+  return { title: titleOf(figure), notes: [...notes, source] };
 }
 
 function textOf(element: Element): string {

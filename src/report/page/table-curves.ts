@@ -5,6 +5,7 @@ import { figuresOf, screenFindings } from '../../results/text/finding-text.ts';
 import { shownTable } from '../../results/values/overview-table.ts';
 import { type CurveLine, type CurvePoint, type Curves, MAX_LINES_PER_PANEL } from '../charts/curves.ts';
 import { type DrawnCurves, drawCurves } from './curves.ts';
+import type { FirstMention } from './first-mention.ts';
 import { anchor } from './section.ts';
 
 /** Returns `null` unless the table is a curve with a line to draw. */
@@ -36,8 +37,8 @@ export function tableCurves(record: LabResult, at: number): Curves | null {
 }
 
 /** Its ids name the lab, because a suite's summary has the curves of several. */
-export function drawTableCurves(record: LabResult, at: number, curves: Curves): DrawnCurves {
-  return drawCurves(anchor(`${record.lab.name}-curve-${at}`), curves);
+export function drawTableCurves(record: LabResult, at: number, curves: Curves, first?: FirstMention): DrawnCurves {
+  return drawCurves(anchor(`${record.lab.name}-curve-${at}`), curves, first);
 }
 
 /** The charts of all curves of a run, for the page's `chartData`. */

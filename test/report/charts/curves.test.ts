@@ -53,8 +53,8 @@ test('the note says which direction is faster', () => {
     ...machines,
     panels: [{ title: '', lines: [line('central', { 2: 90, 4: 200 }, 'ns')], boundaries: [] }],
   };
-  expect(curveNotes(machines)).toContain('higher');
-  expect(curveNotes(times)).toContain('lower');
+  expect(curveNotes(machines)[0]).toContain('higher');
+  expect(curveNotes(times)[0]).toContain('lower');
 });
 
 test.for([

@@ -1,5 +1,6 @@
 /** What a report opens with, and what its slide shows. */
 import { describe, expect, test } from 'vitest';
+import { readRun } from '../../../src/cli/lab/gallery.ts';
 import { html } from '../../../src/io/html/html.ts';
 import { renderColumnTrials } from '../../../src/report/page/drawn-columns.ts';
 import { renderReport } from '../../../src/report/page/page.ts';
@@ -54,6 +55,15 @@ describe('on a machine with two L3 caches', async () => {
   test('the page links to the index and to the summary of its suite', () => {
     for (const url of Object.values(links)) expect(page).toContain(`href="${url}"`);
   });
+});
+
+test('of several curves, only the first explains the axes on the page, but each does in a saved picture', async () => {
+  const { record } = await readRun('reports/gallery/laptop.simulated/locks.json.gz');
+  const { page } = await renderReport(record, SOURCE);
+  const figures = [...page.matchAll(/class="curve-panels"(.*?)>.*?<figcaption>(.*?)<\/figcaption>/gs)];
+  const explainsAxes = (text: string) => text.includes('Both axes are logarithmic, and higher is faster.');
+  expect(figures.filter(([, , caption]) => explainsAxes(caption))).toEqual([figures[0]]);
+  expect(figures.filter(([, attributes]) => explainsAxes(attributes)).length).toBeGreaterThan(1);
 });
 
 test('the trials behind a column of dots are listed as numbers', () => {
