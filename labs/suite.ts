@@ -1,7 +1,8 @@
+import { MAIN_LABS } from '../src/lab/main-labs.ts';
 import type { Doubling } from '../src/lab/plan/choice.ts';
 
 /** The labs of `npm run suite`, in the order in which they run and appear in its summary. */
-export default ['latency', 'ringbuf', 'locks', 'counters', 'barriers', 'speedup', 'numa'];
+export default ['latency', ...MAIN_LABS, 'numa'];
 
 /**
  * By lab: what the suite also measures with 2, 4, 8 … threads, so that machines of different sizes share thread counts.

@@ -14,9 +14,8 @@ import { rejectModule } from './terminal/file-hint.ts';
 
 const EXAMPLES = [
   commandLine('lab:ringbuf', '--quick'),
-  commandLine('lab:function', './work.js'),
-  commandLine('compare', 'before/ after/'),
-  commandLine('explore', 'mcs'),
+  commandLine('suite', '--label laptop'),
+  commandLine('compare', 'laptop.json server.json'),
   commandLine('exercise', '0.1 --start'),
 ];
 

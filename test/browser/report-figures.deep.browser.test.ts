@@ -8,11 +8,11 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { readRun } from '../../src/cli/lab/gallery.ts';
 import { writeWhole } from '../../src/io/write.ts';
+import { MAIN_LABS } from '../../src/lab/main-labs.ts';
 import { writeReport } from '../../src/report/page/write-report.ts';
 import { inventedScreen, MACHINES } from '../labs/invented-screens.ts';
 import { describeInBrowser, unfold, violationsOf } from './pages.ts';
 
-const LABS = ['ringbuf', 'locks', 'counters', 'barriers', 'speedup'];
 const WINDOW = { viewport: { width: 1280, height: 800 } };
 
 async function hasColour(png: Buffer): Promise<boolean> {
@@ -37,7 +37,7 @@ describeInBrowser('the figures of a report', ({ folder, visit }) => {
     return readFileSync(await (await download).path());
   }
 
-  test.for(LABS.flatMap((lab) => [[lab, 'two CPUs'] as const, [lab, 'two L3 caches'] as const]))(
+  test.for(MAIN_LABS.flatMap((lab) => [[lab, 'two CPUs'] as const, [lab, 'two L3 caches'] as const]))(
     'the first screen of %s on %s has the picture, and then what to use',
     async ([lab, machine]) => {
       const { messages } = await visit((await reportOf(lab, machine)).address, WINDOW, async (page) => {

@@ -21,7 +21,7 @@ test('the help lists exactly the commands that have an npm script, by task', () 
   const listed = [...stdout.matchAll(/^ {2}([a-z:]+) {2,}/gm)].map(([, name]) => name);
   const aliases = Object.entries(npmScripts()).filter(([name, script]) => script.endsWith(`crosscore.mjs ${name}`));
   expect(listed.sort()).toEqual(aliases.map(([name]) => name).sort());
-  expect(stdout).toMatch(/^Measure:\n {2}lab /m);
+  expect(stdout).toMatch(/^Run the labs:\n {2}lab /m);
   expect(stdout).toContain('benchmark your own file');
   expect(status).toBe(0);
   expect(crosscore('-h').stdout).toBe(stdout);
@@ -47,7 +47,7 @@ test.each([
 });
 
 test.each([
-  ['help xyzzy', "Expected a command, found 'xyzzy': use one of lab, suite, "],
+  ['help xyzzy', "Expected a command, found 'xyzzy': use one of lab, report, "],
   ['./work.js', printed('run npm run lab:function -- ./work.js.')],
   ['lab Work.ts --quick', 'Work.ts: no such file.'],
   ['lab src/io/counted.ts --quick', printed('run npm run lab:function -- src/io/counted.ts.')],
@@ -62,9 +62,12 @@ test('a crash is reported as a bug, with its stack', () => {
   expect(status).toBe(2);
 });
 
-test.each(['--help', 'topology --help'])('%s fits 40 columns and loses no word; examples stay whole', (args) => {
-  const terminal = 'data:text/javascript,Object.assign(process.stdout, { isTTY: true, columns: 40 })';
-  const { stdout } = crosscore(args, '--import', terminal);
-  expect(stdout.split('\n').filter((line) => line.length > 40 && !line.startsWith('  npm run '))).toEqual([]);
-  expect(stdout.split(/\s+/)).toEqual(crosscore(args).stdout.split(/\s+/));
-});
+test.each(['--help', 'topology --help', 'lab ringbuf --help'])(
+  '%s fits 40 columns and loses no word; examples stay whole',
+  (args) => {
+    const terminal = 'data:text/javascript,Object.assign(process.stdout, { isTTY: true, columns: 40 })';
+    const { stdout } = crosscore(args, '--import', terminal);
+    expect(stdout.split('\n').filter((line) => line.length > 40 && !line.startsWith('  npm run '))).toEqual([]);
+    expect(stdout.split(/\s+/)).toEqual(crosscore(args).stdout.split(/\s+/));
+  },
+);

@@ -2,10 +2,11 @@
 
 import { isUtf8 } from 'node:buffer';
 import { readFileSync, realpathSync, statSync } from 'node:fs';
-import { isAbsolute, relative, sep } from 'node:path';
+import { isAbsolute, join, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { commandLine } from '../../io/command-line.ts';
 import { MAX_TEXT_BYTES } from '../../io/limits.ts';
+import { PROJECT } from '../../io/paths.mjs';
 import { shellWord } from '../../io/shell-word.ts';
 import { requireSize } from '../../io/user-file.ts';
 import { FunctionFailed } from '../../lab/function/function-process.ts';
@@ -15,7 +16,7 @@ import { PEERS } from '../../lab/function/protocol.ts';
 import { thisMachine } from '../../lab/measure/host.ts';
 import { DEFAULT_CAPACITY, liveLimits } from '../../lab/plan/choice.ts';
 import { type Arguments, type Flags, seedOf, wholeNumber } from '../terminal/arguments.ts';
-import { fromCaller } from '../terminal/caller-folder.ts';
+import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
 import type { Command } from '../terminal/command.ts';
 import { UsageError } from '../terminal/failure.ts';
 import { Progress } from '../terminal/progress.ts';
@@ -24,6 +25,7 @@ import { FLAGS, readExtent, readOutput } from './request.ts';
 import { runLab } from './run.ts';
 
 const SCRIPT = `lab:${FUNCTION_LAB.name}`;
+const SAMPLE = join(PROJECT, 'labs', FUNCTION_LAB.name, 'primes.js');
 const DEFAULT_TIMEOUT_S = 20;
 
 const { quick, thorough, budget, threads, seed, label, out, verbose, json, open, strict } = FLAGS;
@@ -37,10 +39,16 @@ const FUNCTION_FLAGS = {
 export default {
   summary: 'measure whether your own function gets faster on threads',
   usage: 'function MODULE [flags]',
+  description: FUNCTION_LAB.question,
   flags: FUNCTION_FLAGS,
-  examples: ['function ./work.js --quick', 'function src/resize.ts --export resize --threads 1,4,8'],
+  examples: [
+    'function ./work.js --quick',
+    'function src/resize.ts --export resize --threads 1,4,8',
+    `function ${shellWord(toCaller(SAMPLE))} --quick`,
+  ],
   notes: [
     'MODULE is a JavaScript or TypeScript file that exports the function, and sample items under the name items. The function is called many times, also on other threads: see docs/guide/function.md.',
+    `The other labs share more flags: see ${commandLine('lab', '--help')}.`,
     'Exit codes: 2 the function cannot be measured, 4 it fails or returns other results during the run (unless only with Piscina).',
   ],
   run,

@@ -1,17 +1,16 @@
 /** `npm run lab`, `npm run lab:<name>`: run a lab, print its table, write its result file and report. */
 
-import { commandLine } from '../../io/command-line.ts';
-import { table } from '../../io/table.ts';
-import { findLabs } from '../../lab/find.ts';
+import { findLab, findLabs } from '../../lab/find.ts';
 import { FUNCTION_LAB } from '../../lab/function/lab.ts';
-import type { LabSpec } from '../../lab/spec.ts';
 import type { Arguments } from '../terminal/arguments.ts';
-import type { Command } from '../terminal/command.ts';
+import { type Command, commandHelp } from '../terminal/command.ts';
 import { EXIT } from '../terminal/failure.ts';
+import { isModuleName } from '../terminal/file-hint.ts';
 import { Output } from '../terminal/output.ts';
 import functionCommand from './function.ts';
+import { listLabs } from './list.ts';
 import { compareNodeVersions } from './node-versions.ts';
-import { labFor, requestFor } from './own-module.ts';
+import { knownLab, labFor, requestFor } from './own-module.ts';
 import { FLAGS, readRunRequest } from './request.ts';
 import { runLab } from './run.ts';
 import { sectionCases } from './section-cases.ts';
@@ -44,19 +43,20 @@ export default {
     'function ./work.js',
   ],
   notes: [
-    'Without arguments, all labs are listed with their questions. The subcommand function tells whether your function gains from threads, and has its own --help.',
+    'Without arguments, all labs are listed with their questions. After the name of a lab, --help shows that lab’s parameters and examples. The subcommand function tells whether your function gains from threads, and has other flags.',
     'If you name files but no lab, it benchmarks their { setup, threads } exports. After locks, rwlocks, counters, barriers or ringbuf, the files are adapters of your own objects. See docs/guide/experiments.md. After ringbuf, a file may instead export your message: see docs/guide/messages.md.',
     'Labs that measure all pairs of CPUs cover more pairs with a larger --budget.',
     'See docs/reference/method.md for presets and series, docs/guide/workloads.md for parameters, and docs/guide/machines.md for placement and simulation.',
   ],
   explainFlag: suggestParam,
+  helpFor,
   run,
 } satisfies Command;
 
 async function run(args: Arguments): Promise<number> {
   const [name] = args.words;
   if (name === undefined) {
-    list(await findLabs(({ message }) => process.stderr.write(`${message}\n\n`)));
+    listLabs(await findLabs(({ message }) => process.stderr.write(`${message}\n\n`)));
     return EXIT.done;
   }
   const called = await labFor(args);
@@ -71,11 +71,10 @@ async function run(args: Arguments): Promise<number> {
   return request.runs > 1 ? runSeries(lab, request, args.argv) : runLab(lab, request);
 }
 
-function list(labs: ReadonlyMap<string, LabSpec>): void {
-  const output = new Output(false, new AbortController());
-  const rows = [...labs.values(), FUNCTION_LAB].map(({ name, question }) => [commandLine(`lab:${name}`), question]);
-  const columns = process.stdout.isTTY ? output.columns : Number.POSITIVE_INFINITY; // in a pipe, one line for each lab
-  for (const line of table(rows, { columns, indent: 2, wrapLast: true })) output.line(line);
-  output.line();
-  output.line(`Flags: ${commandLine('lab', '--help')}`);
+async function helpFor([first]: readonly string[]): Promise<string | undefined> {
+  if (first === undefined || isModuleName(first)) return undefined;
+  const name = knownLab(first);
+  if (name === FUNCTION_LAB.name) return commandHelp('lab', functionCommand.summary, functionCommand);
+  const { labHelp } = await import('./help.ts'); // a run does not need it
+  return labHelp(await findLab(name));
 }

@@ -29,12 +29,17 @@ export async function labFor(args: Arguments): Promise<CalledLab> {
   if (isModuleName(first))
     return { lab: await (await fileLabs()).labOfScenarios(args), script: 'lab', files: args.words };
 
-  const name = knownName('lab', first, [...labNames(), FUNCTION_LAB.name]);
+  const name = knownLab(first);
   if (name === FUNCTION_LAB.name)
     throw new UsageError(`This lab's flags follow its name: ${commandLine('lab:function', './work.js --quick')}`);
   const named = await findLab(name);
   const lab = files.length === 0 ? named : await (await fileLabs()).labOfFiles(named, files, args);
   return { lab, script: `lab:${named.name}`, files };
+}
+
+/** @throws UsageError with the nearest name. */
+export function knownLab(typed: string): string {
+  return knownName('lab', typed, [...labNames(), FUNCTION_LAB.name]);
 }
 
 export async function requestFor({ lab, script, files }: CalledLab, args: Arguments): Promise<LabRequest> {

@@ -122,7 +122,7 @@ function paramTexts(lab: LabSpec, registry: Registry, args: Arguments): Map<stri
 }
 
 /** Those that were asked for, or else the first that has all the parameters and the most of `subjects`. */
-function sectionsWith(
+export function sectionsWith(
   texts: ReadonlyMap<string, readonly string[]>,
   lab: LabSpec,
   registry: Registry,
@@ -176,10 +176,6 @@ export function printParameters(
     sectionsForWorkload(lab),
     ({ kind, scenario }) => `${kind} ${scenario}`,
   ).values()) {
-    const row = ({ name, default: usual, what }: Parameter): string[] => [
-      `${name}=${sections[0].workload?.typical?.[name] ?? usual}`,
-      what,
-    ];
     for (const { id, title } of sections) {
       paragraph(output, `--section ${id}: ${title}`, 'bold');
       print(casesOf(id));
@@ -188,7 +184,7 @@ export function printParameters(
     print(
       [...parametersOf(sections[0], registry).values()]
         .filter(({ subjects, isDerived }) => !subjects && !isDerived)
-        .map(row),
+        .map((parameter) => parameterRow(sections[0], parameter)),
     );
   }
   const tunables = tunableRows(lab, registry);
@@ -200,6 +196,10 @@ export function printParameters(
     output,
     'The values are defaults, which a section’s own cases may replace. Without --section, --param measures the first section above that has all the named parameters, or a later one that sweeps one of them.',
   );
+}
+
+export function parameterRow({ workload }: SectionSpec, { name, default: usual, what }: Parameter): string[] {
+  return [`${name}=${workload?.typical?.[name] ?? usual}`, what];
 }
 
 /** Algorithms share a row only if their tunable has the same default, meaning and range. */

@@ -1,4 +1,4 @@
-/** `npm run suite`: the main labs in one command, with one result file and a summary of the machine. */
+/** `npm run suite`: the standard labs in one command, with one result file and a summary of the machine. */
 import { labsAtOneDistance } from '../../results/values/trials-at-distance.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import type { Command } from '../terminal/command.ts';

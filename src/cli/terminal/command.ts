@@ -7,6 +7,8 @@ import { requireDashes } from './npm-flags.ts';
 export interface Command {
   /** What follows the name, such as `[SUBJECT…] [flags]`. */
   readonly usage: string;
+  /** It opens the help instead of the summary. */
+  readonly description?: string;
   /** Besides `-h` and `--help`. */
   readonly flags: Flags;
   /** Whether its first word begins another command line, whose flags are not its own. */
@@ -19,6 +21,8 @@ export interface Command {
   readonly subcommands?: ReadonlyMap<string, Command & { readonly summary: string }>;
   /** Returns a better error for a flag that the command lacks, if it knows one. */
   explainFlag?(error: UnknownFlag): Promise<Error | undefined>;
+  /** Returns the help for what these words name, if that has its own. */
+  helpFor?(words: readonly string[]): Promise<string | undefined>;
   /** @returns the exit code. */
   run(args: Arguments): Promise<number>;
 }
@@ -41,7 +45,7 @@ export async function execute(
     throw (await command.explainFlag?.(error)) ?? error;
   }
   if (!args.has('help')) return command.run(args);
-  process.stdout.write(await help(name, summary, command));
+  process.stdout.write((await command.helpFor?.(args.words)) ?? (await commandHelp(name, summary, command)));
   return EXIT.done;
 }
 
@@ -50,10 +54,10 @@ export function runTool(name: string, summary: string, command: Command): Promis
   return runCommand(() => execute(name, summary, command, process.argv.slice(2)));
 }
 
-async function help(name: string, summary: string, command: Command): Promise<string> {
-  const { usage, flags, examples = [], notes = [] } = command;
+export async function commandHelp(name: string, summary: string, command: Command): Promise<string> {
+  const { usage, description, flags, examples = [], notes = [] } = command;
   const { examplesText, helpOf, noteText } = await import('./help.ts'); // it takes 50 ms to load
-  const parser = parserOf(flags).description(`${summary[0].toUpperCase()}${summary.slice(1)}.`);
+  const parser = parserOf(flags).description(description ?? `${summary[0].toUpperCase()}${summary.slice(1)}.`);
   return [
     helpOf(parser, commandLine(name, usage)),
     ...(examples.length > 0 ? [examplesText(examples.map((args) => commandLine(name, args)))] : []),

@@ -1,5 +1,6 @@
 /** The parts of `--help`, wrapped to the terminal. Each ends with a newline. */
 import { Help, type Command as Parser } from 'commander';
+import { table } from '../../io/table.ts';
 import { wrapWidth } from '../../io/text-width.ts';
 
 /** Beside less than this, descriptions go below their terms. */
@@ -28,6 +29,12 @@ export function helpOf(parser: Parser, usage: string): string {
       },
     })
     .helpInformation();
+}
+
+/** @param rows - each has a term and its description. */
+export function termsText(heading: string, rows: readonly (readonly string[])[]): string {
+  const lines = table(rows, { columns: columns(), indent: 2, wrapLast: true });
+  return `${noteText(heading)}${lines.join('\n')}\n`;
 }
 
 /** Examples are not wrapped, so that they can be copied. */
