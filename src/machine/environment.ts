@@ -66,9 +66,8 @@ export function describeEnvironment(
       ...measureTimer(),
       clockSource: read('/sys/devices/system/clocksource/clocksource0/current_clocksource')?.trim(),
     },
-    scheduler: env.SLURM_JOB_ID
-      ? { kind: 'slurm', jobId: env.SLURM_JOB_ID, partition: env.SLURM_JOB_PARTITION ?? null }
-      : null,
+    // Results are shared, and a job's id or partition would lead to its owner.
+    scheduler: env.SLURM_JOB_ID ? { kind: 'slurm' } : null,
   };
 }
 

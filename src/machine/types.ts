@@ -210,11 +210,7 @@ export interface Environment {
     /** The kernel's: `tsc`, `kvm-clock` …; absent: unknown. */
     readonly clockSource?: string | undefined;
   };
-  readonly scheduler: {
-    readonly kind: 'slurm';
-    readonly jobId: string;
-    readonly partition: string | null;
-  } | null;
+  readonly scheduler: { readonly kind: 'slurm' } | null;
 }
 
 /** What the scheduler has counted for a thread. `null`: unknown on this system. */

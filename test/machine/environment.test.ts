@@ -50,7 +50,7 @@ test('governors, turbo, power and the batch system are read', () => {
   const env = { SLURM_JOB_ID: '17', SLURM_JOB_PARTITION: 'big', SLURMD_NODENAME: 'host-name' };
   const environment = describeEnvironment(read, snapshot, snapshot, env);
   expect(environment).toMatchObject({ governor: 'performance+powersave', turbo: true, power: 'battery', aslr: 2 });
-  expect(environment.scheduler).toEqual({ kind: 'slurm', jobId: '17', partition: 'big' });
+  expect(environment.scheduler).toEqual({ kind: 'slurm' });
   expect(environment.timer.clockSource).toBe('tsc');
   expect(environment.bootId).toMatch(/^[0-9a-f]{12}$/);
 });

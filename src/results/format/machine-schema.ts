@@ -139,8 +139,8 @@ export const environment = z.looseObject({
   scheduler: z
     .looseObject({
       kind: z.string(),
+      /** These three are no longer written, because they identify a user or a host. */
       jobId: text.optional(),
-      /** Always `null`, and no longer written: it is a host name. */
       nodeName: text.optional(),
       partition: text.optional(),
     })
