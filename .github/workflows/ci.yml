@@ -78,3 +78,32 @@ jobs:
       - run: npm test
       - run: npm run lab:ringbuf -- --quick
         if: ${{ !cancelled() }}
+
+  # Each artifact can be added to the gallery: see "Contribute a run" in CONTRIBUTING.md.
+  suite:
+    name: Suite on ${{ matrix.os }}
+    if: github.event_name == 'workflow_dispatch'
+    runs-on: ${{ matrix.os }}
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, ubuntu-24.04-arm, macos-latest, windows-latest]
+    timeout-minutes: 30
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
+          cache: npm
+      - run: npm ci
+      - run: npm run suite -- --label github-${{ matrix.os }}
+      # If one lab fails, the file still has the others, and the reason.
+      - uses: actions/upload-artifact@v7
+        if: ${{ !cancelled() }}
+        with:
+          name: suite-${{ matrix.os }}
+          path: reports/suite/*.json
+          if-no-files-found: error
