@@ -5,7 +5,7 @@ import { join, sep } from 'node:path';
 import { PROJECT } from '../io/paths.mjs';
 import { SUITE_FOLDER } from '../results/format/suite-result.ts';
 import { byStart } from './by-start.ts';
-import { readNamed, type Side } from './read-sides.ts';
+import { type LoadedRun, readNamed, type Side } from './read-sides.ts';
 
 const GALLERY = join(PROJECT, 'reports/gallery');
 /** A lab's file, or a further run in the folder of its name. */
@@ -28,6 +28,16 @@ export function referenceNames(): string[] {
   return folders.map(({ name }) => name).sort();
 }
 
+/** Returns the runs of a reference machine's suite. */
+export function referenceSuite(name: string): LoadedRun[] {
+  return readRuns(name, SUITE_FOLDER);
+}
+
+/** Whether a reference machine has measured a lab on its own, and not only in its suite. */
+export function hasOwnRun(name: string, lab: string): boolean {
+  return filesOf(name, lab).length > 0;
+}
+
 /**
  * A reference machine's runs of these labs; `null` if it has none.
  *
@@ -38,17 +48,22 @@ export function referenceSide(
   labs: ReadonlySet<string>,
   quickLabs: ReadonlySet<string> = labs,
 ): Side | null {
-  const paths = readdirSync(join(GALLERY, name), { recursive: true, encoding: 'utf8' });
-  const files = Map.groupBy(paths, (path) => RESULT_FILE.exec(path)?.[1]);
-  const read = (stem: string) =>
-    (files.get(stem) ?? []).flatMap((file) => readNamed(join(GALLERY, name, file), `${name}/${file}`));
-  const suite = Map.groupBy(read(SUITE_FOLDER), ({ record }) => record.lab.name);
+  const suite = Map.groupBy(referenceSuite(name), ({ record }) => record.lab.name);
   const runs = [...labs].flatMap((lab) => {
-    const own = quickLabs.has(lab) && suite.has(lab) ? [] : read(lab);
+    const own = quickLabs.has(lab) && suite.has(lab) ? [] : readRuns(name, lab);
     // A run of a few algorithms may share no case with the user's.
     const isWhole = own.some(({ record }) => !record.request.choice.subjects);
     return isWhole ? own : (suite.get(lab) ?? own);
   });
   runs.sort((a, b) => byStart(a.record, b.record));
   return runs.length === 0 ? null : { from: name, isAdded: true, runs };
+}
+
+function readRuns(name: string, stem: string): LoadedRun[] {
+  return filesOf(name, stem).flatMap((file) => readNamed(join(GALLERY, name, file), `${name}/${file}`));
+}
+
+function filesOf(name: string, stem: string): string[] {
+  const paths = readdirSync(join(GALLERY, name), { recursive: true, encoding: 'utf8' });
+  return paths.filter((path) => RESULT_FILE.exec(path)?.[1] === stem);
 }

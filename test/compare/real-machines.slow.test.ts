@@ -5,7 +5,7 @@ import SUITE from '../../labs/suite.ts';
 import { answerFor } from '../../src/compare/answer.ts';
 import { compareSides } from '../../src/compare/compare.ts';
 import { readNamed, type Side } from '../../src/compare/read-sides.ts';
-import { referenceNames, referenceSide } from '../../src/compare/reference-runs.ts';
+import { hasOwnRun, referenceNames, referenceSide } from '../../src/compare/reference-runs.ts';
 import { BASIC_COST_IDS } from '../../src/results/values/basic-costs.ts';
 import { recordedPath } from '../results/recorded-runs.ts';
 
@@ -47,12 +47,21 @@ test('against a simulated machine, which cannot run mutex(), the lock that it re
   expect((await compare(sides)).keyRows[0]).toMatchObject({ subject: 'futex', threads: [{ max: 2 }, { max: 2 }] });
 });
 
-test.each(referenceNames().filter((name) => name !== 'xeon-kvm-2c'))(
+const OTHERS = referenceNames().filter((name) => name !== 'xeon-kvm-2c');
+/** A contributed suite may lack labs and costs that its machine cannot measure. */
+const isContributed = (name: string) => !name.endsWith('.simulated') && !hasOwnRun(name, 'ringbuf');
+
+test.each(OTHERS.filter(isContributed))('the suite of %s can be compared', async (name) => {
+  const sides = ['xeon-kvm-2c', name].map((machine) => referenceSide(machine, new Set(SUITE))!);
+  expect((await compare(sides)).keyRows).not.toEqual([]);
+});
+
+test.each(OTHERS.filter((name) => !isContributed(name)))(
   'a suite beside %s has all basic costs, and a row for every common lab',
   async (name) => {
     const sides = ['xeon-kvm-2c', name].map((machine) => referenceSide(machine, new Set(SUITE))!);
     const { keyRows } = await compare(sides);
-    const hasOneDistance = ['epyc-kvm-2c', 'zen5-kvm-2c', 'laptop.simulated'].includes(name);
+    const hasOneDistance = sides[1].runs[0].record.machine.topology.l3Groups.length === 1;
     expect(keyRows.filter(({ kind }) => kind === 'basic').map(({ cost }) => cost)).toEqual(
       BASIC_COST_IDS.filter((id) => id !== 'far-handoff' || !hasOneDistance),
     );

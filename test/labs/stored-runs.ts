@@ -1,5 +1,5 @@
 import { globSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { readResults } from '../../src/results/format/read-result.ts';
 import { readResultFile } from '../../src/results/format/result-file.ts';
 import type { AnyRun } from '../../src/results/format/schema.ts';
@@ -9,7 +9,7 @@ const PROJECT = join(import.meta.dirname, '../..');
 /** The labs' runs in a folder of the project and its subfolders, those of suites included, each with a name. */
 export function storedRuns(folder: string): [name: string, run: AnyRun][] {
   const root = resolve(PROJECT, folder);
-  const paths = globSync('**/*.json{,.gz}', { cwd: root }).filter((path) => !/native|profile/.test(path));
+  const paths = globSync('**/*.json{,.gz}', { cwd: root }).filter((path) => !/native|profile/.test(basename(path)));
   return paths.flatMap((path) =>
     readResults(readResultFile(join(root, path))).runs.map((run): [string, AnyRun] => [
       `${path} (${run.lab.name})`,

@@ -17,7 +17,7 @@ export const GALLERY = 'reports/gallery';
 /** It names the machine whose runs the docs and the course show. */
 export const REFERENCE_FILE = `${GALLERY}/reference.txt`;
 const EXTENSION = /\.json(\.gz)?$/;
-const NO_LAB_FILES = ['native.json', 'native.json.gz', 'suite.json.gz', 'profile.json'];
+const NO_LAB_FILES = ['native', 'suite', 'profile'];
 
 export interface GalleryRecord<T = LabResult> {
   /** Relative to the project, with `/`. */
@@ -59,7 +59,7 @@ export async function readRun(path: string): Promise<GalleryRecord> {
 }
 
 function runPaths(): string[] {
-  return paths().filter((path) => !NO_LAB_FILES.includes(basename(path)));
+  return paths().filter((path) => !NO_LAB_FILES.includes(basename(withoutExtension(path))));
 }
 
 /** The record of each lab that the docs show. */

@@ -1,6 +1,7 @@
-/** `npm run machines`: the simulated machines that labs can run on, and how far to trust them. */
+/** `npm run machines`: the gallery's machines, the simulated machines that labs can run on, and how far to trust the model. */
 
 import { readNamed } from '../../compare/read-sides.ts';
+import { referenceNames, referenceSuite } from '../../compare/reference-runs.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { counted, listed } from '../../io/counted.ts';
 import { duration, twoDigits } from '../../io/quantity.ts';
@@ -19,6 +20,7 @@ import { comparableCells, compareRecord, type RecordedCell } from '../../simulat
 import { presetNames, simulatedMachine } from '../../simulate/machine.ts';
 import { transferAt } from '../../simulate/rings.ts';
 import { namedMachine } from '../lab/named-machine.ts';
+import { describeReferences } from '../results/with-reference.ts';
 import type { Arguments, Flags } from '../terminal/arguments.ts';
 import { fromCaller } from '../terminal/caller-folder.ts';
 import type { Command } from '../terminal/command.ts';
@@ -63,7 +65,27 @@ async function run(args: Arguments): Promise<number> {
 }
 
 function list(output: Output): void {
+  listSimulated(output);
+  output.line();
+  listReferences(output);
+}
+
+function listReferences(output: Output): void {
+  const suites = referenceNames()
+    .map((name) => ({ name, runs: referenceSuite(name) }))
+    .filter(({ runs }) => runs.length > 0);
+  const descriptions = describeReferences(suites.map(({ runs }) => runs[0]));
+  const rows = suites.map(({ name }, at) => [name, descriptions[at]]);
+  paragraph(output, 'Machines with recorded runs', 'bold');
+  printTable(output, rows, { wrapLast: true });
+  output.line();
+  paragraph(output, `Compare your run with one: ${commandLine('compare', 'FILE --with NAME')}.`);
+  paragraph(output, 'To add your machine, see “Contribute a run” in CONTRIBUTING.md.');
+}
+
+function listSimulated(output: Output): void {
   const rows = presetNames().map((name) => [name, simulatedMachine(name).profile.title]);
+  paragraph(output, 'Simulated machines', 'bold');
   printTable(output, rows, { wrapLast: true });
   output.line();
   paragraph(

@@ -1,12 +1,13 @@
 /** `compare --with`, and what `compare` offers to someone with one machine. */
 
-import { machineName } from '../../compare/machines.ts';
-import type { Side } from '../../compare/read-sides.ts';
+import { distinctCpuNames } from '../../compare/machines.ts';
+import type { LoadedRun, Side } from '../../compare/read-sides.ts';
 import { referenceNames, referenceSide } from '../../compare/reference-runs.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { counted, listed } from '../../io/counted.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import { printable } from '../../io/text-width.ts';
+import { isSimulated } from '../../results/caveats/model-error.ts';
 import { bestMatrix } from '../../results/values/best-matrix.ts';
 import { PUBLISHED_NOTE, rangeOf, standingText } from '../../results/values/published-latencies.ts';
 import { type Arguments, nameList } from '../terminal/arguments.ts';
@@ -33,6 +34,17 @@ export function chosenReferences(args: Arguments, labs: ReadonlySet<string>, qui
   });
 }
 
+/** Returns each machine's CPU, its number of CPUs, and whether it was measured. @param runs - one of each machine. */
+export function describeReferences(runs: readonly LoadedRun[]): string[] {
+  const cpuNames = distinctCpuNames(runs.map(({ record }) => record.machine));
+  return runs.map(({ record }, at) => {
+    const { topology, os } = record.machine;
+    // The name of a simulated CPU says that it is simulated.
+    if (isSimulated(record)) return `${cpuNames[at]}, ${counted(topology.cpus, 'CPU')}`;
+    return `${cpuNames[at]}, ${counted(topology.cpus, os.virt === null ? 'CPU' : 'virtual CPU')}, measured`;
+  });
+}
+
 /** Prints a command for each reference machine that has run one of the side's labs. */
 export function offerReferences(output: TextOutput, side: Side): void {
   const labs = labsOf([side]);
@@ -47,11 +59,10 @@ export function offerReferences(output: TextOutput, side: Side): void {
   }
   if (offered.length === 0) return;
   paragraph(output, 'To compare with a reference machine that comes with crosscore, run one of these:', 'bold');
-  for (const reference of offered) {
-    const [{ machine }] = reference.runs.map(({ record }) => record);
-    const name = machineName(machine);
+  const descriptions = describeReferences(offered.map(({ runs }) => runs[0]));
+  for (const [at, reference] of offered.entries()) {
     output.line();
-    paragraph(output, `${name}, ${counted(machine.topology.cpus, 'CPU')}: ${[...labsOf([reference])].join(', ')}`);
+    paragraph(output, `${descriptions[at]}: ${[...labsOf([reference])].join(', ')}`);
     output.line(printable(`  ${commandLine('compare', `${shellWord(side.from)} --with ${reference.from}`)}`));
   }
   output.line();

@@ -1,5 +1,5 @@
 /** The contended cases of the gallery's real machines, each with a model of its machine at one distance between the CPUs. */
-import { referenceNames, referenceSide } from '../../compare/reference-runs.ts';
+import { hasOwnRun, referenceNames, referenceSide } from '../../compare/reference-runs.ts';
 import { isControl } from '../../results/caveats/ranking-rule.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
 import { atDistance, roundTripsOf } from '../../results/values/trials-at-distance.ts';
@@ -27,10 +27,14 @@ const MAX_WORK_NS = 200;
 /** Two distances of one machine differ by at least 2.5x, and its host's speed changes a round trip by less. */
 const MIN_FAR_OVER_NEAR = 2;
 
-/** Returns each case once for every machine and distance at which it was measured, from the earliest such run. */
+/**
+ * Returns each case once for every machine and distance at which it was measured, from the earliest such run. A machine
+ * counts only with full runs of these labs and of `latency`, so a contributed suite changes no published error.
+ */
 export function galleryCases(): GalleryCase[] {
   return referenceNames()
     .filter((name) => !name.endsWith('.simulated'))
+    .filter((name) => [...LABS, 'latency'].every((lab) => hasOwnRun(name, lab)))
     .flatMap(casesOfHost);
 }
 
