@@ -5,8 +5,9 @@ import SUITE from '../../labs/suite.ts';
 import { answerFor } from '../../src/compare/answer.ts';
 import { compareSides } from '../../src/compare/compare.ts';
 import { readNamed, type Side } from '../../src/compare/read-sides.ts';
-import { hasOwnRun, referenceNames, referenceSide } from '../../src/compare/reference-runs.ts';
+import { referenceNames, referenceSide } from '../../src/compare/reference-runs.ts';
 import { BASIC_COST_IDS } from '../../src/results/values/basic-costs.ts';
+import { hasOnlySuite } from '../gallery/suite-only.ts';
 import { recordedPath } from '../results/recorded-runs.ts';
 
 const compare = async (sides: readonly Side[]) => (await answerFor(sides)).comparison;
@@ -48,15 +49,14 @@ test('against a simulated machine, which cannot run mutex(), the lock that it re
 });
 
 const OTHERS = referenceNames().filter((name) => name !== 'xeon-kvm-2c');
-/** A contributed suite may lack labs and costs that its machine cannot measure. */
-const isContributed = (name: string) => !name.endsWith('.simulated') && !hasOwnRun(name, 'ringbuf');
 
-test.each(OTHERS.filter(isContributed))('the suite of %s can be compared', async (name) => {
+// A contributed suite may lack labs and costs that its machine cannot measure.
+test.each(OTHERS.filter(hasOnlySuite))('the suite of %s can be compared', async (name) => {
   const sides = ['xeon-kvm-2c', name].map((machine) => referenceSide(machine, new Set(SUITE))!);
   expect((await compare(sides)).keyRows).not.toEqual([]);
 });
 
-test.each(OTHERS.filter((name) => !isContributed(name)))(
+test.each(OTHERS.filter((name) => !hasOnlySuite(name)))(
   'a suite beside %s has all basic costs, and a row for every common lab',
   async (name) => {
     const sides = ['xeon-kvm-2c', name].map((machine) => referenceSide(machine, new Set(SUITE))!);

@@ -1,8 +1,10 @@
 /** The pages and slides of all published and recorded runs, and every lab on every invented machine. */
+import { sep } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { externalData, NEEDS_DATA } from '../external-data.ts';
+import { hasOnlySuite } from '../gallery/suite-only.ts';
 import { expectAgreement, expectPageAgreement } from './agreeing-views.ts';
 import { MACHINES, randomRun } from './invented-screens.ts';
 import { storedRuns } from './stored-runs.ts';
@@ -21,8 +23,10 @@ describe.for(['reports/gallery', 'test/results/recorded', externalData('recorded
     expect(runs.length).toBeGreaterThan(0);
   });
 
-  test.for(runs)('all views of %s agree', async ([, run]) => {
+  test.for(runs)('all views of %s agree', async ([name, run], { skip }) => {
     const record = await reconcluded(run);
+    const isContributed = folder === 'reports/gallery' && hasOnlySuite(name.split(sep)[0]);
+    skip(isContributed && record.hasStoredText === true, 'The lab has changed since this suite was contributed.');
     if (record.hasStoredText) return expect(record.overview.tables).toEqual([]);
     expectAgreement(record);
     await expectPageAgreement(record);

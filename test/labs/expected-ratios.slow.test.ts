@@ -1,9 +1,9 @@
 /** The gallery's real and simulated runs show what we expect of the hardware and of the algorithms. */
 import { describe, expect, test } from 'vitest';
-import SUITE from '../../labs/suite.ts';
-import { hasOwnRun, referenceNames } from '../../src/compare/reference-runs.ts';
+import { referenceNames } from '../../src/compare/reference-runs.ts';
 import { isSimulated } from '../../src/results/caveats/model-error.ts';
 import { atOneDistance } from '../../src/results/values/trials-at-distance.ts';
+import { hasOnlySuite } from '../gallery/suite-only.ts';
 import { outcomesIn } from './expectation.ts';
 import { ALGORITHMS } from './expected-algorithms.ts';
 import { HARDWARE } from './expected-hardware.ts';
@@ -18,7 +18,7 @@ const CHECKED_ELSEWHERE = [
 
 /** A contributed suite may contradict us: that is a result, and no reason to reject it. */
 const gallery = referenceNames()
-  .filter((name) => name.endsWith('.simulated') || SUITE.some((lab) => hasOwnRun(name, lab)))
+  .filter((name) => !hasOnlySuite(name))
   .flatMap((name) => storedRuns(`reports/gallery/${name}`).map(([file, run]) => [`${name}/${file}`, run] as const));
 
 describe.for(Object.entries({ ...HARDWARE, ...ALGORITHMS }))('%s', ([lab, expectations]) => {
