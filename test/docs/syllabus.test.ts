@@ -157,6 +157,43 @@ test('the steps of one class fill 90 minutes, and run the command that predict a
   expect(plan).toContain(command.replaceAll('"', ''));
 });
 
+/** The exercises, labs and lessons that a plan links to or runs, as `exercise page` names them. */
+function usedIn(plan: string): string[] {
+  const names = (pattern: RegExp, prefix = '') => Array.from(plan.matchAll(pattern), ([, name]) => prefix + name);
+  const used = [
+    ...names(/(?:\[|exercise -- )(\d+\.\d+)/g),
+    ...names(/(?:lab \[|npm run lab:|predict (?=[\w-]+`))([\w-]+)/g, 'lab:'),
+    ...names(/lesson (\d+)/gi, 'lesson:'),
+  ];
+  return [...new Set(used)].sort();
+}
+
+/** The exercises, labs and lessons that a plan's command `exercise page` or `exercise grade` names. */
+function namedBy(plan: string, command: string): string[] {
+  const [, words] = new RegExp(`^npm run exercise -- ${command} \\S+ (.+?) --`, 'm').exec(plan) ?? [];
+  return words.split(' ').sort();
+}
+
+describe('the class of 90 minutes', () => {
+  const [, plan] = /^## One class of 90 minutes\n(.+?)^## /ms.exec(forTeachers) ?? [];
+
+  test('has a page with every exercise, lab and lesson that it uses', () => {
+    expect(namedBy(plan, 'page')).toEqual(usedIn(plan));
+  });
+
+  test('grades the exercise and the lab that the students work on', () => {
+    const steps = plan.match(/^\| \d+–\d+ \| (?!You ).*/gm) ?? [];
+    expect(namedBy(plan, 'grade')).toEqual(usedIn(steps.join('\n')).filter((name) => !name.startsWith('lesson:')));
+  });
+
+  test('gives the first counter the minutes that its handout states', () => {
+    const [, from, to] = /^\| (\d+)–(\d+) \| The first counter of \[5\.1\]/m.exec(plan) ?? [];
+    const handout = readFileSync(join(labs, 'counters/exercises/5.1-six-counters/README.md'), 'utf8');
+    const [, stated] = /The first counter alone takes (\d+) minutes/.exec(handout) ?? [];
+    expect(Number(to) - Number(from)).toBeGreaterThanOrEqual(Number(stated));
+  });
+});
+
 test('the class shows the slides that it names, explains its terms on them, and answers each discussion', () => {
   const plan = sectionOf('One class of 90 minutes');
   const steps = plan.matchAll(
@@ -207,18 +244,14 @@ test('the common mistakes have a row for every exercise, with its minutes', () =
   for (const [id, stated] of minutes) expect(forTeachers).toContain(`\n| [${id}] | ${stated} | `);
 });
 
-test('class plans give each exercise at least its minutes', () => {
-  const hours = [...forTeachers.matchAll(/^\| (\d+)–(\d+) \| \[([\d.]+)\]/gm)].map(([, from, to, id]) => ({
-    id,
-    given: Number(to) - Number(from),
-  }));
+test('the plan for one day gives each exercise at least its minutes', () => {
   const starts = [...forTeachers.matchAll(/^\| (\d+):(\d+) \| (?:\[([\d.]+)\])?/gm)];
   const day = starts.slice(0, -1).map(([, hour, minute, id], i) => ({
     id,
     given: (Number(starts[i + 1][1]) - Number(hour)) * 60 + Number(starts[i + 1][2]) - Number(minute),
   }));
-  const slots = [...hours, ...day].filter(({ id }) => id !== undefined);
-  expect(slots.length).toBeGreaterThan(7);
+  const slots = day.filter(({ id }) => id !== undefined);
+  expect(slots.length).toBeGreaterThan(6);
   for (const { id, given } of slots) expect(given, id).toBeGreaterThanOrEqual(minutes.get(id) ?? Number.NaN);
 });
 
