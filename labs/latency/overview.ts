@@ -29,6 +29,7 @@ const ONE_WAY: Quantity = {
 };
 
 const BY_DISTANCE: TableSpec = {
+  id: 'distances',
   name: 'Handoff by distance, median of all pairs',
   valuesAre: 'time in one direction',
   section: 'matrix',

@@ -13,6 +13,8 @@ test.for(labsWithQuestions())('the gallery has the figures of %s, and the sheet 
   const handouts = new Handouts(new Map([[questions.handout, `lab/${lab}`]]));
   const { rounds, discussions } = await recordedLab(questions, await recordedRuns(lab), handouts, true);
   for (const { html } of [...rounds, ...discussions]) expect(html).toMatch(/<table|<canvas/);
+  const answers = rounds.flatMap(({ questions }) => questions);
+  expect(answers.filter(({ recorded }) => recorded.startsWith('Not measured'))).toEqual([]);
   expect(discussions).toHaveLength(readText(questions.handout).split(/Explain\s+what\s+you\s+see/).length - 1);
   const open = discussions.flatMap(({ questions }) => questions.map((asked) => expect.objectContaining(asked)));
   expect((await labHandout(lab)).questions).toEqual(expect.arrayContaining(open));
@@ -23,6 +25,7 @@ test('each figure says what it measures, and has the values that the questions a
     (await recordedFigures(`## Predict\n\n<!-- recorded: ${ids} -->`, await recordedRuns(lab), 'round')).html;
   expect(await figures('locks', 'simulated:table:curve')).toMatch(/<h3>[^<]*per second[^<]*simulated/);
   expect(await figures('counters', 'table:workloads')).toMatch(/<h3>[^<]*time per operation[^<]*WebAssembly/);
+  expect(await figures('ringbuf', 'table:techniques')).toContain('spsc-padded (padded indices)');
   expect(await figures('ringbuf', 'round-trip/percentiles')).toMatch(/in JavaScript.*median time per round trip/s);
   expect(await figures('locks', 'contended/strategies')).toMatch(/time per acquisition.*ticket in WebAssembly/s);
 });

@@ -113,7 +113,7 @@ async function tableFigure(record: LabResult, id: string, { heading }: Slot): Pr
   const { title, heads, rows } = table;
   const twin = renderTwin(`${heading}, ${title}`, {
     head: ['', ...heads.map((head) => head || 'value')],
-    rows: rows.map(({ name, values }) => [name, ...values]),
+    rows: rows.map(({ name, detail, values }) => [withDetails(name, detail ? [detail] : []), ...values]),
   });
   return { html: html`<h3>${title}</h3>${twin}<p class="note">${captionWithNotes(table)}</p>`, charts: {} };
 }
