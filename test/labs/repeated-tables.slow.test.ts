@@ -5,10 +5,20 @@ import { readGallery, readSimulated } from '../../src/cli/lab/gallery.ts';
 import { sectionList } from '../../src/cli/lab/section-names.ts';
 import { findLab } from '../../src/lab/find.ts';
 import { planAgain } from '../../src/lab/plan/stored-request.ts';
+import type { LabSpec } from '../../src/lab/spec.ts';
 import { repeatCommand } from '../../src/report/page/sources.ts';
+import type { TableRow } from '../../src/results/format/schema.ts';
 import { registry } from './invented-runs.ts';
 
 const gallery = [...(await readGallery()), ...(await readSimulated())];
+
+/** A table of chosen algorithms adds a faster one from any section, which its title cannot know before the run. */
+function withoutAddedWinners(lab: LabSpec, title: string, rows: readonly TableRow[]): readonly TableRow[] {
+  const declared = lab.overview?.tables.find(({ name }) => name === title)?.rows;
+  if (!Array.isArray(declared) || declared.some(({ subject }) => subject === undefined)) return rows;
+  const subjects = declared.flatMap(({ subject }) => subject);
+  return rows.filter(({ cells }) => cells.some((id) => subjects.includes(id?.split('/')[2])));
+}
 
 test.for(gallery)('$path', async ({ record }) => {
   const lab = await findLab(record.lab.name);
@@ -23,7 +33,8 @@ test.for(gallery)('$path', async ({ record }) => {
     for (const text of [printed, title]) {
       const workload = { sections: sectionList(lab, text), values: {} };
       const { cells } = planAgain(lab, registry, { ...record, request: { ...record.request!, workload } });
-      const missing = rows.flatMap((row) => row.cells).filter((id) => id && !cells.some((cell) => cell.id === id));
+      const shown = text === title ? withoutAddedWinners(lab, title, rows) : rows;
+      const missing = shown.flatMap((row) => row.cells).filter((id) => id && !cells.some((cell) => cell.id === id));
       expect(missing, text).toEqual([]);
     }
   }
