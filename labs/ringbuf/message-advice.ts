@@ -22,7 +22,7 @@ const ADVISED: Readonly<Record<ExampleName, { readonly kind: string; readonly co
   'log-records': { kind: 'objects and strings', code: "{ level: 'info', request: { url: '/orders/1' } }" },
   integers: { kind: '32-bit integers', code: '42' },
   'small-records': { kind: 'records of numbers', code: '{ id: 1, time: Date.now(), price: 99.5, size: 10, venue: 3 }' },
-  buffers: { kind: 'buffers of one size', code: 'new Uint8Array(65536)' },
+  buffers: { kind: 'large buffers of a fixed size', code: 'new Uint8Array(65536)' },
 };
 
 interface Contest {

@@ -55,7 +55,7 @@ describe('the default run', async () => {
     );
     expect(uses).toMatch(/channel\({ type }\) for records/);
     expect(uses).not.toContain('buffers');
-    expect(ties).toMatch(/for buffers.* batches of 32-bit integers\.$/);
+    expect(ties).toMatch(/for large buffers.* batches of 32-bit integers\.$/);
   });
 
   test.for(['log-records', 'integers', 'small-records', 'buffers'])('prints code that sends %s', async (section) => {
@@ -157,7 +157,17 @@ describe('a user’s message', () => {
   test('if no way keeps up, none is advised', async () => {
     const { overview, headline } = await atRate({});
     expect(overview.choice).toBeUndefined();
-    expect(headline).toContain('No way keeps up');
+    expect(headline).toContain('No way keeps up with this rate; the fastest delivered 25 k/s');
+  });
+
+  test('ways that keep up are not said to fall behind because they have too few trials', async () => {
+    const planned = await plan(nested, '--param', 'itemsPerSecond=50k');
+    const record = concludedFrom(planned, () => ({ ns: 20_000, shares: [0, 1], busy: () => 0.1 }));
+    const measured = withFigures(record, () => ({ senderCpuNs: 1000 }));
+    const cells = measured.cells.map((cell) => ({ ...cell, selection: { stored: cell, blocks: 'few' } }));
+    const { overview, headline } = conclude(planned.lab, { ...measured, cells } as LabResult, []);
+    expect(overview.choice).toBeUndefined();
+    expect(headline).toContain('too few usable trials');
   });
 
   test('a comparison notices another message, also on one machine', async () => {

@@ -1,5 +1,6 @@
 /** The best way for a user's message: the fastest, or at a fixed rate the one that keeps up with the least CPU time. */
 import { isBatched } from '../../../bench/messages/loops.ts';
+import { shortRate } from '../../../src/io/quantity.ts';
 import { canAdvise } from '../../../src/lab/conclude/interrupted.ts';
 import {
   COST,
@@ -17,6 +18,7 @@ import {
   type TakeawaySpec,
 } from '../../../src/lab.ts';
 import { isRankable } from '../../../src/results/caveats/ranking-rule.ts';
+import { deliveredPerSecond, isSaturated } from '../../../src/results/caveats/saturation.ts';
 import type { Choice } from '../../../src/results/format/schema.ts';
 import { MAX_TIE_RATIO } from '../../../src/results/values/contest.ts';
 import { wayName } from '../messages.ts';
@@ -110,7 +112,7 @@ export function overPostMessage(shape: MessageShape): TakeawaySpec<RingSpec> {
       const clauses = comparisons(found, shape).map(({ clause }) => clause);
       if (clauses.length > 0) return clauses.join('. ');
       const cell = leaderOf(found)?.cell;
-      if (cell === undefined) return 'No way keeps up with this rate';
+      if (cell === undefined) return whyNoLeader(found);
       const value = statedValue(figure);
       const predicate =
         figure.quantity === RATE.id ? `passes ${value}` : `keeps up with ${value} of CPU time per message`;
@@ -122,6 +124,13 @@ export function overPostMessage(shape: MessageShape): TakeawaySpec<RingSpec> {
 function leaderOf(found: Findings): SummaryRow | undefined {
   const { cost, workloads } = rankingOf(found);
   return cheapest(found, workloads.at(-1)?.cases ?? [], cost);
+}
+
+/** A way that keeps up is unranked too if its trials were left out, as when the hypervisor moved the CPUs. */
+function whyNoLeader(found: Findings): string {
+  const cells = workloadsIn(found, AT_RATE).flatMap(({ cases }) => cases.map(({ cell }) => cell));
+  if (!cells.every(isSaturated)) return 'This run has too few usable trials to recommend a way';
+  return `No way keeps up with this rate; the fastest delivered ${shortRate(Math.max(...cells.map(deliveredPerSecond)))}`;
 }
 
 function comparisons(found: Findings, shape: MessageShape): { figure: Figure; clause: string }[] {
