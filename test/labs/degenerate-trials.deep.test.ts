@@ -136,5 +136,5 @@ test('batching, where no batch saves anything', async () => {
 
 test('the labs use every view, except companions and those of simulated machines and of lab function', () => {
   const used = new Set(labs.flatMap(({ sections }) => sections.flatMap(({ views = [] }) => views)));
-  expect(viewNames().filter((name) => !used.has(name))).toEqual(['copying', 'lines', 'speedup', 'throughput']);
+  expect(viewNames().filter((name) => !used.has(name))).toEqual(['copying', 'lines', 'speedup']);
 });
