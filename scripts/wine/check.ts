@@ -2,7 +2,7 @@
 import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readResults } from '../../src/results/format/read-result.ts';
-import { manualExample } from '../manual-example.ts';
+import { firstProgram } from '../manual-programs.ts';
 import type { Wine } from './wine.ts';
 
 const OUT = 'reports/wine';
@@ -40,7 +40,7 @@ export async function checkAll(wine: Wine, clone: string, signal: AbortSignal): 
 
   // In the clone, `crosscore` names the package itself.
   mkdirSync(join(clone, OUT), { recursive: true });
-  writeFileSync(join(clone, OUT, PROGRAM), manualExample(PROGRAM));
+  writeFileSync(join(clone, OUT, PROGRAM), firstProgram());
   await step("the manual's first program runs", 'node', `${OUT}/${PROGRAM}`);
 
   await step('profile survives Ctrl-C', 'npx', 'vitest', 'run', 'test/profile/windows');

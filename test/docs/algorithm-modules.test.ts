@@ -6,8 +6,9 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
+import { programsOf } from '../../scripts/manual-programs.ts';
 import { discover, PROJECT } from '../../src/kernel/registry.ts';
-import { programsOf, promisedOutput } from './documents.ts';
+import { promisedOutput } from './documents.ts';
 
 const PROGRAMS = programsOf('docs/reference/algorithm-modules.md');
 const IMPORT = /from 'crosscore(?:\/(.+))?'/g;

@@ -9,12 +9,6 @@ export interface Document {
   readonly text: string;
 }
 
-/** The whole programs of a page, by the file name in their first line. */
-export function programsOf(path: string, prefix = ''): Map<string, string> {
-  const blocks = readFileSync(join(PROJECT, path), 'utf8').matchAll(/^```js\n\/\/ (.*)\.mjs\n([\s\S]*?)^```$/gm);
-  return new Map(Array.from(blocks, ([, name, code]) => [prefix + name, code]));
-}
-
 /** What the comment after a program's `console.log` says that it prints. */
 export function promisedOutput(code: string): string {
   return /console\.log\(.*\); \/\/ (.*)/.exec(code)![1];

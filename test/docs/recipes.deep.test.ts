@@ -6,8 +6,9 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { parse } from 'acorn';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { programsOf } from '../../scripts/manual-programs.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
-import { programsOf, promisedOutput } from './documents.ts';
+import { promisedOutput } from './documents.ts';
 
 const RECIPES = programsOf('docs/recipes.md');
 const PROGRAMS = new Map([...RECIPES, ...programsOf('docs/reference/api.md', 'api-')]);
