@@ -1,7 +1,21 @@
-import { expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { EXAMPLES } from '../../bench/messages/examples.ts';
 import { channel } from '../../src/library/index.ts';
 import { sampleShape } from '../../src/user-modules/message-sample.ts';
+
+// The sample ends after a second, so with the real clock it would depend on the machine's load.
+beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }));
+afterEach(() => void vi.useRealTimers());
+
+test('a slow function is sampled for a second, and only the inspected messages are sent', () => {
+  const slow = (i) => {
+    vi.advanceTimersByTime(10);
+    return i < 100 ? i : 'not inspected';
+  };
+  const { count, obstacles } = sampleShape(slow);
+  expect(count).toBe(100);
+  expect(obstacles.ring).toBeUndefined();
+});
 
 test.for(Object.entries(EXAMPLES))('the example %s has the shape that it declares', ([, { message, shape }]) => {
   const { meanBytes, ...found } = sampleShape(message);
