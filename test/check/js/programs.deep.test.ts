@@ -173,9 +173,14 @@ test.for(['await workers.close();', ''])('the tasks of pool() run in the model, 
   const main = `const workers = (await import('crosscore')).pool({ threads: 1 });
     process.exitCode = await workers.run(3, new URL('square.mjs', import.meta.url));
     ${end}`;
-  await expect(
-    check(program(main, '', { 'square.mjs': 'setInterval(() => {}, 1000); export default (n) => n * n;' }), {
-      timeoutMs: 600_000,
-    }),
-  ).rejects.toThrow('exits with code 9');
+  const task = 'setInterval(() => {}, 1000).unref(); export default (n) => n * n;';
+  const checked = check(program(main, '', { 'square.mjs': task }), { timeoutMs: 600_000 });
+  await expect(checked).rejects.toThrow('exits with code 9');
+});
+
+test('an interval of a task keeps the program alive, as it does in Node.js', async () => {
+  const main = `await (await import('crosscore')).pool({ threads: 1 }).run(3, new URL('square.mjs', import.meta.url));`;
+  const task = 'setInterval(() => {}, 1000); export default (n) => n * n;';
+  const checked = check(program(main, '', { 'square.mjs': task }), { timeoutMs: 600_000 });
+  await expect(checked).rejects.toThrow(/not exited|never exits/);
 });
