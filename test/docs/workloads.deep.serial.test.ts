@@ -22,7 +22,8 @@ const commands = [...guide.matchAll(/^\| [^|]+\? \| `npm run lab:([\w-]+) -- ([^
 const SUBJECTS_OF_ANSWERS = [
   ['rwlocks --section vs-mutex', /mutex\(\)/],
   ['counters --section vs-mutex', /\blocked\b/],
-  ['sockets', /producers on two sockets/],
+  ['message.js', /postMessage/],
+  ['sockets', /producers.* on two sockets/],
   ['producer-work', /\bwork \d/],
   ['fairness', /least served/],
   ['vs-post-message', /postMessage/],
@@ -49,7 +50,7 @@ test.for(commands)('lab:$lab $flags', { timeout: 6 * TIMEOUT_MS }, async ({ lab,
   // Only the ends of a range: each value takes seconds.
   const words = flags.replace('..', ',').split(' ');
   await promisify(execFile)(process.execPath, [LAUNCHER, 'lab', lab, ...words, '--quick', '--out', out]);
-  const [file] = globSync(join(out, lab, '*.json'));
+  const [file] = globSync(join(out, '*', '*.json'));
   const [, speaksOf] = SUBJECTS_OF_ANSWERS.find(([name]) => `${lab} ${flags}`.includes(name)) ?? [];
   expect(speaksOf).toBeDefined();
   const { headline } = readResult(readFileSync(file, 'utf8'));
