@@ -4,10 +4,11 @@ import { distinctCpuNames } from '../../compare/machines.ts';
 import type { LoadedRun, Side } from '../../compare/read-sides.ts';
 import { referenceNames, referenceSide } from '../../compare/reference-runs.ts';
 import { commandLine } from '../../io/command-line.ts';
-import { counted, listed } from '../../io/counted.ts';
+import { listed } from '../../io/counted.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import { printable } from '../../io/text-width.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
+import { cpuCountText } from '../../results/text/cpu-count.ts';
 import { bestMatrix } from '../../results/values/best-matrix.ts';
 import { PUBLISHED_NOTE, rangeOf, standingText } from '../../results/values/published-latencies.ts';
 import { type Arguments, nameList } from '../terminal/arguments.ts';
@@ -38,10 +39,10 @@ export function chosenReferences(args: Arguments, labs: ReadonlySet<string>, qui
 export function describeReferences(runs: readonly LoadedRun[]): string[] {
   const cpuNames = distinctCpuNames(runs.map(({ record }) => record.machine));
   return runs.map(({ record }, at) => {
-    const { topology, os } = record.machine;
+    const { machine } = record;
     // The name of a simulated CPU says that it is simulated.
-    if (isSimulated(record)) return `${cpuNames[at]}, ${counted(topology.cpus, 'CPU')}`;
-    return `${cpuNames[at]}, ${counted(topology.cpus, os.virt === null ? 'CPU' : 'virtual CPU')}, measured`;
+    if (isSimulated(record)) return `${cpuNames[at]}, ${cpuCountText(machine)}`;
+    return `${cpuNames[at]}, ${cpuCountText(machine, machine.os.virt === null ? 'CPU' : 'virtual CPU')}, measured`;
   });
 }
 
