@@ -55,7 +55,7 @@ export function adviceOnMessages(found: Findings): Choice | undefined {
     ...(uses.length > 0 ? [`${setting}${setting ? 'use' : 'Use'} ${joined(uses)}.`] : []),
     ties.length > 0
       ? `${uses.length > 0 ? '' : setting}postMessage is as good ${joined(ties)}.`
-      : 'postMessage is slower throughout.',
+      : 'postMessage is slower for these messages.',
   ];
   const { message, best, posted, isPostedAsGood } = won.at(0) ?? contests[0];
   const advised = isPostedAsGood ? posted : best;
