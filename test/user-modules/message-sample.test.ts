@@ -8,7 +8,7 @@ beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }));
 afterEach(() => void vi.useRealTimers());
 
 test('a slow function is sampled for a second, and only the inspected messages are sent', () => {
-  const slow = (i) => {
+  const slow = (i: number) => {
     vi.advanceTimersByTime(10);
     return i < 100 ? i : 'not inspected';
   };
