@@ -123,7 +123,7 @@ export const MESSAGES_TABLE: TableSpec = {
   ],
   columns: KINDS.map(({ id, head }) => ({ name: head, section: id })),
   namedParams: ['batch'],
-  note: () => `To measure your own message: ${commandLine('lab:ringbuf', './message.js')}`,
+  note: () => `To measure your own message, use ${commandLine('lab:ringbuf', './message.js')} with your file.`,
   reportNote: () =>
     'The log record is nested, and has strings and an optional field. For records and buffers, ring() has a type, and its ' +
     'consumer reads each buffer in place. postMessage sends a batch as one array, and transfers each buffer, whose creation is not counted.',
