@@ -1,11 +1,10 @@
 /** Loops of a team of two threads, which only read their plain data. */
 import assert from 'node:assert/strict';
 import { team } from 'crosscore';
-import { type Programs, SCALE, timeOnce, timeWarm } from './_timing.ts';
+import { type Programs, SCALE, timeWarm } from './_timing.ts';
 
 /** This loop waits until all threads have their copies of the data. */
 const EVERY_THREAD = { to: 2, schedule: 'static' } as const;
-const LOOK_UP_LOOPS = 3000;
 
 export function addNumbers(from: number, to: number, { items }: { items: ArrayLike<number> }): number {
   let sum = 0;
@@ -71,11 +70,7 @@ async function timeLookUps(): Promise<number> {
   const words = Array.from({ length: 5000 }, (_, at) => `Word${at}`);
   const threads = await team(import.meta.url, { threads: 2, data: { words, weights } });
   await threads.sumAsync('addWeights', EVERY_THREAD);
-  // A check for writes takes longer than a slice of `timeWarm`, whose median would leave it out.
-  return timeOnce(LOOK_UP_LOOPS, () => {
-    for (let loop = 0; loop < LOOK_UP_LOOPS; loop++)
-      assert.equal(threads.sum('addWeights', words.length), words.length / 2);
-  });
+  return timeWarm(1, () => assert.equal(threads.sum('addWeights', words.length), words.length / 2));
 }
 
 /** Times a loop over the first `count` items, each of which adds `each` to the sum. */
