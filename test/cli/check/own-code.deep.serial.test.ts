@@ -106,7 +106,7 @@ test.each([
   const [result] = globSync(join(out, `own-${lab}/*.json`));
   const { overview, command }: LabResult = JSON.parse(readFileSync(result, 'utf8'));
   const pairs = screenFindings(overview).map(({ figure }) => new Set(figure.cells.map((id) => id.split('/')[2])));
-  expect(pairs).toContainEqual(new Set(['mine', `${object}()`]));
+  expect(pairs, stdout).toContainEqual(new Set(['mine', `${object}()`]));
   expect(command).toContain(`lab:${lab} -- ./${basename(file)}`);
 });
 
