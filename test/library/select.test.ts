@@ -61,6 +61,17 @@ test('pending calls get the items in the order in which they began', async () =>
   expect(await Promise.all(calls)).toMatchObject([{ value: 1 }, 2, { value: 3 }]);
 });
 
+test('a call keeps its place while it lets the event loop take a turn', async () => {
+  const jobs = channel();
+  // The clock is read on every eighth call, so one of these rounds finds that a turn is due.
+  for (let round = 0; round < 16; round++) {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2); // has no partner: it only blocks the event loop
+    const calls = [select([jobs]), jobs.receiveAsync()];
+    jobs.sendMany([1, 2]);
+    expect(await Promise.all(calls)).toMatchObject([{ value: 1 }, 2]);
+  }
+});
+
 test('a loop does not repeat its waits at idle queues', async () => {
   const queues = Array.from({ length: 32 }, () => ring());
   const waitAsync = vi.spyOn(Atomics, 'waitAsync');

@@ -43,10 +43,15 @@ export async function select<const Queues extends readonly Selectable[]>(
   if (!Array.isArray(queues)) throw typeError(NEEDS_QUEUES);
   const cases = queues.map((queue, index): Case => ({ source: sourceOf(queue), index }));
   const signal = signalOf(options);
-  if (isTurnDue()) await takeTurn();
-  signal?.throwIfAborted();
-  const taken = takeAny(cases) ?? pollAll(cases) ?? (await new Selection(cases, signal).wait());
-  return taken as Selected<Queues> | undefined;
+  const turn = isTurnDue() ? takeTurn() : undefined;
+  try {
+    signal?.throwIfAborted();
+    const taken = takeAny(cases) ?? pollAll(cases) ?? (await new Selection(cases, signal).wait());
+    return taken as Selected<Queues> | undefined;
+  } finally {
+    // Only the result waits for the event loop, or a later call could take the first item meanwhile.
+    if (turn) await turn;
+  }
 }
 
 /** Attempts in random order (Fisher-Yates), which `cases` keeps. */
