@@ -4,7 +4,7 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { stressAdapter } from '../../../src/check/stress/adapter/stress-adapter.ts';
-import type { LabResult } from '../../../src/results/format/schema.ts';
+import { readResult } from '../../../src/results/format/read-result.ts';
 import { screenFindings } from '../../../src/results/text/finding-text.ts';
 import { findAdapter } from '../../../src/user-modules/inspect.ts';
 import { ALLOWED_CPUS } from '../../allowed-cpus.ts';
@@ -87,6 +87,21 @@ test.each([
   expect((await stressed(source, 40, 5000)).violation?.result.wrong).toMatch(sentence);
 });
 
+const MAX_RUNS = 4;
+
+/** Repeats a run in which the hypervisor moved the CPUs so that a case has too few trials: no conclusion uses such a case. */
+async function completeRun(lab: string, file: string, ...flags: string[]) {
+  for (let run = 1; ; run++) {
+    const out = join(dirname(file), `run-${run}`);
+    const { code, stdout, stderr } = await runLab(lab, file, '--quick', '--threads', '2', ...flags, '--out', out);
+    expect(code, stdout + stderr).toBe(0);
+    const [result] = globSync(join(out, `own-${lab}/*.json`));
+    const record = readResult(readFileSync(result, 'utf8'));
+    const lacksTrials = record.cells.some(({ selection }) => selection && selection.blocks !== 'enough');
+    if (!lacksTrials || run === MAX_RUNS) return { ...record, stdout };
+  }
+}
+
 const asAsync = (source: string): string => source.replaceAll(/^\s*(lock|wait|push|pop)\(/gm, 'async $1(');
 
 test.each([
@@ -100,21 +115,14 @@ test.each([
   ['ringbuf', 'ring().pushAsync()+popAsync', asAsync(QUEUE)],
 ])('lab %s ends with the ratio to %s() (%#)', { timeout: 0 }, async (lab, object, source) => {
   const file = moduleFile(source);
-  const out = dirname(file);
-  const { code, stdout, stderr } = await runLab(lab, file, '--quick', '--budget', '5', '--threads', '2', '--out', out);
-  expect(code, stdout + stderr).toBe(0);
-  const [result] = globSync(join(out, `own-${lab}/*.json`));
-  const { overview, command }: LabResult = JSON.parse(readFileSync(result, 'utf8'));
+  const { overview, command, stdout } = await completeRun(lab, file, '--budget', '5');
   const pairs = screenFindings(overview).map(({ figure }) => new Set(figure.cells.map((id) => id.split('/')[2])));
   expect(pairs, stdout).toContainEqual(new Set(['mine', `${object}()`]));
   expect(command).toContain(`lab:${lab} -- ./${basename(file)}`);
 });
 
 test('a sweep has a column for each value, in order, and concludes about the user’s lock', { timeout: 0 }, async () => {
-  const file = moduleFile(LOCK);
-  const out = dirname(file);
-  await runLab('locks', file, '--quick', '--threads', '2', '--param', 'insideNs=0,200,2000', '--out', out);
-  const { headline, overview } = JSON.parse(readFileSync(globSync(join(out, 'own-locks/*.json'))[0], 'utf8'));
+  const { headline, overview } = await completeRun('locks', moduleFile(LOCK), '--param', 'insideNs=0,200,2000');
   // The sentence opens with the values that have a winner, which depend on the machine.
   expect(headline).toMatch(/^With critical section (?:0 ns|200 ns|2 µs)/);
   expect(headline).toContain('mine');
