@@ -29,4 +29,5 @@ export default {
   ...episodes,
   name: 'episodes-async',
   params: { threads: episodes.params.threads },
+  limits: (params) => episodes.limits({ ...params, workNs: 0 }),
 } satisfies ScenarioSpec<BarrierSpec>;

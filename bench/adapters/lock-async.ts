@@ -44,4 +44,5 @@ export default {
   params: { threads, insideNs, outsideNs },
   figures: () => ({}), // it counts no handoffs
   refuses: (lock, params) => contended.refuses(lock, { ...params, longEvery: 0, longUs: 0 }),
+  limits: (params) => contended.limits({ ...params, longEvery: 0, longUs: 0 }),
 } satisfies ScenarioSpec<LockSpec>;

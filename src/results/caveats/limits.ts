@@ -56,8 +56,8 @@ function limitWarnings(cells: readonly Cell[], record: LabResult): Warning[] {
 }
 
 function tooFast(cell: Cell, record: LabResult): string | null {
-  const { workNs = 0, serialNs = 0, hasOtherThreads } = cell.limits ?? {};
-  const cpus = hasOtherThreads ? usableCpus(record) : Math.min(cell.threads, cpusOf(cell, record));
+  const [workNs, serialNs] = [cell.limits?.workNs ?? 0, cell.limits?.serialNs ?? 0];
+  const cpus = cell.limits?.hasOtherThreads ? usableCpus(record) : Math.min(cell.threads, cpusOf(cell, record));
   const ns = nsPerOp(cell, median(cellValues(cell)));
   const took = `an operation took ${duration(ns)}, less than`;
   if (ns * TOLERANCE < serialNs) return `${took} its serial part of ${duration(serialNs)}`;
@@ -67,9 +67,9 @@ function tooFast(cell: Cell, record: LabResult): string | null {
 }
 
 function tooLittleCpuTime({ limits, trials, simulated }: Cell, { machine }: LabResult): string | null {
-  const { workNs = 0, hasOtherThreads } = limits ?? {};
+  const workNs = limits?.workNs ?? 0;
   // Windows counts CPU time in ticks of 15.6 ms.
-  if (hasOtherThreads || simulated || machine.os.platform === 'win32') return null;
+  if (limits?.hasOtherThreads || simulated || machine.os.platform === 'win32') return null;
   const known = trials.filter(({ ops, perThread }) => ops > 0 && perThread.every(({ cpuNs }) => cpuNs !== null));
   if (known.length === 0) return null;
   const ns = median(known.map(({ ops, perThread }) => perThread.reduce((sum, one) => sum + (one.cpuNs ?? 0), 0) / ops));
