@@ -26,7 +26,7 @@ export default {
   params: {
     threads: { default: 2, what: 'threads that synchronize', word: THREADS },
     batch: { default: 1, what: 'units of each thread per episode', word: BATCH },
-    unitSteps: { default: 8, what: 'multiplications per unit', word: UNIT_STEPS },
+    unitSteps: { default: 8, what: 'the number of multiplications in each unit of work', word: UNIT_STEPS },
   },
   roles: ({ threads }) => Array<string>(threads).fill('pass'),
   selves: ({ threads }) => Array.from({ length: threads }, (_, self) => self),

@@ -61,7 +61,7 @@ export default {
   params: {
     threads: { default: 2, what: 'threads that contend for the lock', word: THREADS },
     batch: { default: 1, what: 'units per acquisition', word: BATCH },
-    unitSteps: { default: 8, what: 'multiplications per unit', word: UNIT_STEPS },
+    unitSteps: { default: 8, what: 'the number of multiplications in each unit of work', word: UNIT_STEPS },
   },
   roles: ({ threads }) => Array<string>(threads).fill('contend'),
   selves: ({ threads }) => Array.from({ length: threads }, (_, self) => self),

@@ -129,7 +129,7 @@ export default {
   params: {
     capacityBytes: { default: 131_072, what: 'capacity of the ring in bytes' },
     batch: { default: 1, what: 'records per flush', word: BATCH },
-    unitSteps: { default: 8, what: 'multiplications per record, as its work', word: UNIT_STEPS },
+    unitSteps: { default: 8, what: 'the number of multiplications that produce each record', word: UNIT_STEPS },
   },
   roles: () => ['append', 'read'],
   selves: () => [0, 0],

@@ -124,8 +124,12 @@ export default {
     capacitySlots: { default: 1024, what: 'capacity of the ring in items' },
     batch: { default: 256, what: 'items per call', word: BATCH },
     // Half as long as for single items: a ring of 1024 holds only four batches of 256, which take a microsecond.
-    pauses: { default: STAY_AWAY / 2, what: 'pauses after a failed attempt', word: PAUSES },
-    unitSteps: { default: 0, what: 'multiplications per item, as its work', word: UNIT_STEPS },
+    pauses: {
+      default: STAY_AWAY / 2,
+      what: 'how many times a thread pauses when it finds the ring full or empty',
+      word: PAUSES,
+    },
+    unitSteps: { default: 0, what: 'the number of multiplications that produce each item', word: UNIT_STEPS },
   },
   roles: () => ['produce', 'consume'],
   ends: () => ['producer', 'consumer'],

@@ -272,7 +272,7 @@ export default {
     messageBytes: { ...messages.params.messageBytes, word: MESSAGE_BYTES, max: 4 * SCRATCH_WORDS },
     parks: {
       default: 0,
-      what: '1: the consumer of a raw ring parks at once, and that of ring() uses for await; 0: they spin, or block',
+      what: 'how the consumer waits. With 0, it spins on a raw ring and blocks in ring(). With 1, it sleeps on a raw ring and uses for await with ring()',
       word: PARKS,
       max: 1,
     },

@@ -92,7 +92,11 @@ export default {
   instances: 1,
   params: {
     capacitySlots: { default: 1024, what: 'capacity of the ring in items' },
-    pauses: { default: STAY_AWAY, what: 'pauses after a failed attempt', word: PAUSES },
+    pauses: {
+      default: STAY_AWAY,
+      what: 'how many times a thread pauses when it finds the ring full or empty',
+      word: PAUSES,
+    },
   },
   roles: () => ['produce', 'consume'],
   ends: () => ['producer', 'consumer'],

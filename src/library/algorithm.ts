@@ -39,7 +39,11 @@ export function algorithmOf<S extends AnySubject>(kind: S['kind'], asked: string
   const found = algorithm.spec?.kind;
   if (found === kind) return algorithm;
   if (!found) throw typeError(`That is not an algorithm for a ${kind}. Pass the default export of its module.`);
-  throw typeError(`Expected the algorithm of a ${kind}, found one of a ${found}: see the catalogue.`);
+  throw typeError(
+    found === 'record-ring'
+      ? `'${algorithm.spec.name}' carries records of any length, so it cannot serve as a ${kind}. Use channel() for such records, or choose a ${kind} from the catalogue.`
+      : `Expected the algorithm of a ${kind}, found one of a ${found}: see the catalogue.`,
+  );
 }
 
 /** By memory and kernel. */

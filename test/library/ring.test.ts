@@ -251,3 +251,7 @@ test('batches are awaited, also by an event loop that goes on while there is alw
     await own.popAsync();
   }
 });
+
+test('an algorithm for records of any length is rejected with its name and the remedy', () => {
+  expect(() => ring({ algorithm: 'spsc-bytes' as never })).toThrow(/^'spsc-bytes' carries records.*Use channel\(\)/);
+});
