@@ -14,7 +14,7 @@ import {
 } from '../../src/lab.ts';
 import { hasBuiltInCosts } from '../../src/results/caveats/model-error.ts';
 import { gainClause } from '../../src/results/text/outcome-clause.ts';
-import { MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
+import { exceedsTie } from '../../src/results/values/contest.ts';
 import { DISTANCE_FINDINGS, timeAt } from './distance-findings.ts';
 import { DISTANCE, FAR, NEAR } from './distance-table.ts';
 import { BANDWIDTH, isLocal, memoryRows } from './memories.ts';
@@ -123,7 +123,7 @@ function gainsMoreOnTwoNodes(queue: Cell, aware: Cell, found: Findings): boolean
     );
     return queueNs / awareNs;
   });
-  return onTwo > MAX_TIE_RATIO * onOne;
+  return exceedsTie(onTwo / onOne);
 }
 
 /** Selects the two cases of the first figure. */

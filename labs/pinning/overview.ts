@@ -13,7 +13,7 @@ import {
   type TableSpec,
   versus,
 } from '../../src/lab.ts';
-import { MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
+import { isWithinTie } from '../../src/results/values/contest.ts';
 import { farthest, type Place, placeOf } from './places.ts';
 import { whetherPinningPays } from './verdict.ts';
 
@@ -128,6 +128,5 @@ function slower(column: Part, place: Place, where: string, cause: string): Findi
 
 function takesTwiceAsLong(slow: Cell, fast: Cell, found: Findings): boolean {
   const [slowNs, fastNs] = [slow, fast].map(({ id }) => Number(rowWithId(found, id)?.perOpNs));
-  const error = slowNs / (2 * fastNs);
-  return Math.max(error, 1 / error) <= MAX_TIE_RATIO;
+  return isWithinTie(slowNs / (2 * fastNs));
 }

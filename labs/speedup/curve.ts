@@ -2,7 +2,7 @@
 import { type Curve, curvesOf, onsetOf } from '../../src/lab/conclude/curve-steps.ts';
 import { asPhrase } from '../../src/lab/conclude/workload-name.ts';
 import { type Findings, listed, type Statement, type Verdict } from '../../src/lab.ts';
-import { MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
+import { isWithinTie } from '../../src/results/values/contest.ts';
 import { speedupText, wholeSpeedup } from './limits.ts';
 import { CURVE, INDEX } from './tables.ts';
 
@@ -16,7 +16,7 @@ export function speedupAlongCurve(verdict: Verdict, found: Findings): Statement 
   const last = index.points.length - 1;
   const isClose = ({ points }: Curve): boolean => {
     const ratio = Number(points[last].perOpNs) / Number(index.points[last].perOpNs);
-    return Math.max(ratio, 1 / ratio) <= MAX_TIE_RATIO;
+    return isWithinTie(ratio);
   };
   const others = curves.filter((curve) => curve !== index);
   const close = others.filter(isClose).map(({ name }) => name);

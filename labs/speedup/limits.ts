@@ -12,7 +12,7 @@ import {
   type Verdict,
   versus,
 } from '../../src/lab.ts';
-import { MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
+import { exceedsTie } from '../../src/results/values/contest.ts';
 import { workShares } from '../../src/results/values/work-shares.ts';
 import { countOf, type Resource, resourcesOf, type Stage, stagesOf } from './stages.ts';
 
@@ -42,7 +42,7 @@ export function wholeSpeedup({ figure, outcome, of, statement }: Verdict, found:
   // The sentence gets a caveat of its own for a superlinear speedup.
   if ((figure.low ?? 0) > of.threads * (1 + found.floor)) return { sentence };
   const minLinear = MIN_LINEAR_EFFICIENCY * of.threads;
-  if (figure.estimate >= minLinear && (figure.low ?? 0) >= minLinear / MAX_TIE_RATIO)
+  if (figure.estimate >= minLinear && !exceedsTie(minLinear / (figure.low ?? 0)))
     return { sentence, cause: `That is nearly linear: ${of.threads} CPUs can give at most ${of.threads}x.` };
   // The control waits for its slowest thread, so it understates unequal CPUs.
   const areEqual = slow === 0 && of.threads % cores === 0;
@@ -57,7 +57,7 @@ function limitByControl(found: Findings, { threads, backend }: Cell): string | u
   if (reached === undefined) return undefined;
   const evidence = `threads that share no work reach ${reached}`;
   if (versus(found, control, divided)?.kind === 'gain') return `Dividing the job costs speed: ${evidence}.`;
-  const isClose = (found.ratio(control, divided)?.high ?? Infinity) <= MAX_TIE_RATIO;
+  const isClose = !exceedsTie(found.ratio(control, divided)?.high ?? Infinity);
   return isClose ? `The CPUs are the limit: ${evidence}.` : undefined;
 }
 

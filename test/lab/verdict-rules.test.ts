@@ -2,11 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { judge } from '../../src/course/predict/judge.ts';
+import { tiesWith } from '../../src/lab/conclude/best-row.ts';
 import { supportsCause } from '../../src/lab/conclude/causes.ts';
 import { contestChoice } from '../../src/lab/conclude/contest-choice.ts';
-import { keepsUp } from '../../src/lab/conclude/experiment/rankings.ts';
 import { canAdvise } from '../../src/lab/conclude/interrupted.ts';
-import type { Placed } from '../../src/lab/conclude/overview-select.ts';
 import { clearGain, versus } from '../../src/lab/conclude/pick.ts';
 import { type Count, type FindingSpec, type Findings, named } from '../../src/lab.ts';
 import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
@@ -16,7 +15,6 @@ import type { SummaryRow } from '../../src/results/values/summary.ts';
 import { exactRun, TABLE, type Times } from './exact-rows.ts';
 
 const ratio = (estimate: number) => expect.closeTo(estimate, 2);
-const placed = (row: Partial<SummaryRow>) => ({ row }) as Placed;
 
 test.for([
   [104, true],
@@ -25,7 +23,7 @@ test.for([
   [[126, 1.3], false],
 ] as const)('a row of %j ns keeps up with one of 100: %s', ([mcs, isTie]) => {
   const { found, rows } = exactRun({ tas: 100, mcs });
-  expect(keepsUp(found, placed(rows.tas), placed(rows.mcs))).toBe(isTie);
+  expect(tiesWith(found, rows.mcs, rows.tas)).toBe(isTie);
 });
 
 test.for([

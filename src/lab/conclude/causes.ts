@@ -1,6 +1,6 @@
 /** Whether a run supports the cause that a lab gives for a ratio. */
 import type { Cell, Figure } from '../../results/format/schema.ts';
-import { isClearGain, MAX_TIE_RATIO } from '../../results/values/contest.ts';
+import { isGainBeyondTie } from '../../results/values/contest.ts';
 import { type SummaryRow, summarize } from '../../results/values/summary.ts';
 import type { Count } from './counts.ts';
 import type { Findings, Pair } from './findings.ts';
@@ -20,7 +20,7 @@ export interface CauseEvidence {
 
 /** Returns whether the ratio is clearly above 1, larger than a tie, and has the evidence that its cause needs. */
 export function supportsCause(found: Findings, ratio: Figure, spec: CauseEvidence): boolean {
-  if (!isClearGain(found.record, ratio) || ratio.estimate <= MAX_TIE_RATIO) return false;
+  if (!isGainBeyondTie(found.record, ratio)) return false;
   const rows = rowsOf(found, ratio).sort((a, b) => Number(b.perOpNs) - Number(a.perOpNs));
   if (rows.length < 2) return true;
   const [slower, faster] = rows;

@@ -3,7 +3,7 @@
  * if it is smaller in the same run without that cause.
  */
 import type { Cell } from '../../results/format/schema.ts';
-import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
+import { exceedsTie } from '../../results/values/contest.ts';
 import { summarize } from '../../results/values/summary.ts';
 import { cpusOf } from '../../results/values/usable-cpus.ts';
 import type { Findings } from './findings.ts';
@@ -28,7 +28,7 @@ function exceedsControl({ record }: Findings, pair: readonly Cell[], isControl: 
   };
   const measured = ratioOf((own, other) => other.id === own.id);
   const control = ratioOf((own, other) => isControl(other) && differsOnlyInThreads(own, other));
-  return measured > MAX_TIE_RATIO * control;
+  return exceedsTie(measured / control);
 }
 
 function differsOnlyInThreads(cell: Cell, other: Cell): boolean {

@@ -2,7 +2,7 @@
 
 import { twoDigits } from '../../io/quantity.ts';
 import type { Trial } from '../../results/format/schema.ts';
-import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
+import { exceedsTie } from '../../results/values/contest.ts';
 import { cpusBusyIn, hasUncountedThreads, maxCpusBusy } from '../../results/values/cpus-busy.ts';
 import type { Ratio, SummaryRow } from '../../results/values/summary.ts';
 import { perOperation } from '../../results/values/thread-time.ts';
@@ -61,7 +61,7 @@ export const CPUS_BUSY: Count = {
   meaning: () => '“CPUs busy” is CPU time divided by elapsed time',
   isWorthShowing(counts) {
     const known = counts.filter((count) => count !== undefined);
-    return known.length === counts.length && Math.max(...known) >= MAX_TIE_RATIO * Math.min(...known);
+    return known.length === counts.length && exceedsTie(Math.max(...known) / Math.min(...known));
   },
 };
 

@@ -2,7 +2,7 @@
 
 import { isControl, isRankable } from '../../results/caveats/ranking-rule.ts';
 import type { Figure } from '../../results/format/schema.ts';
-import { directionOf, isClearGain, MAX_TIE_RATIO, minNamedRatio } from '../../results/values/contest.ts';
+import { directionOf, isClearGain, isWithinTie, minNamedRatio } from '../../results/values/contest.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
 import type { Findings } from './findings.ts';
 import type { QuestionSpec, Statement, TableSpec } from './overview.ts';
@@ -54,7 +54,7 @@ export function wholeSteps(found: Findings, curves: readonly Curve[]): Step[] {
 
 export function trendOver({ record }: Findings, { speedup }: Step): Trend {
   const { estimate, low, high } = speedup;
-  if (Math.max(estimate, 1 / estimate) <= MAX_TIE_RATIO) {
+  if (isWithinTie(estimate)) {
     const isBounded = low !== null && high !== null && Math.max(high, 1 / low) < MAX_HELD_RATIO;
     return isBounded ? 'holds' : 'unclear';
   }

@@ -5,7 +5,7 @@ import { shortTimes, twoDigits } from '../../io/quantity.ts';
 import { distortionOf } from '../../results/caveats/disturbance.ts';
 import type { DistanceEffect, DistanceEffects, Figure } from '../../results/format/schema.ts';
 import { operationName } from '../../results/text/operation-name.ts';
-import { directionBeyond, MAX_TIE_RATIO } from '../../results/values/contest.ts';
+import { directionBeyond, exceedsTie, isWithinTie } from '../../results/values/contest.ts';
 import { isPositive } from '../../results/values/series.ts';
 import { cellValues, nsPerOp } from '../../results/values/value.ts';
 import { welch } from '../../stats/welch.ts';
@@ -56,7 +56,7 @@ function effectOf({ name, workload, near, far }: AtBothDistances): DistanceEffec
   };
   if (Math.min(nearTrials.length, farTrials.length) < MIN_TRIALS_FOR_RATIO) return { ...effect, isClear: false };
   const slowdown = speedOf(near) / speedOf(far);
-  const isLarge = Math.max(slowdown, 1 / slowdown) > MAX_TIE_RATIO;
+  const isLarge = !isWithinTie(slowdown);
   const disturbance = distortionOf(near.row.cell) * distortionOf(far.row.cell);
   const differs = directionBeyond(welch(nearTrials, farTrials).ratio, disturbance) !== 'unclear';
   return { ...effect, slowdown, isClear: isLarge && differs };
@@ -105,7 +105,7 @@ function causeOf(found: Findings, { name, near, far }: Measured): string | undef
   for (const { name: events, quantity } of [RETRIES, HANDOFFS]) {
     const [whenNear, whenFar] = [near, far].map(({ row }) => quantity.measure(found, row, undefined)?.estimate);
     if (whenNear === undefined || whenFar === undefined) continue;
-    if (whenNear < MIN_EVENTS_PER_OPERATION || whenNear <= MAX_TIE_RATIO * whenFar) continue;
+    if (whenNear < MIN_EVENTS_PER_OPERATION || !exceedsTie(whenNear / whenFar)) continue;
     const evidence = `${name} has ${twoDigits(whenFar)} ${events} per ${operationName(near.row.cell.metric)} when far, and ${twoDigits(whenNear)} when near`;
     return `The speedup arises because a core keeps the cache line for longer while a distant one fetches it: ${evidence}.`;
   }

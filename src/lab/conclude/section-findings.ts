@@ -9,7 +9,7 @@ import { statementOf } from '../../results/text/finding-text.ts';
 import { operationName } from '../../results/text/operation-name.ts';
 import { subjectName } from '../../results/text/subject-name.ts';
 import { cellsOf, figuresSentence } from '../../results/text/words.ts';
-import { directionOf, isClearGain, MAX_TIE_RATIO } from '../../results/values/contest.ts';
+import { directionOf, exceedsTie, isClearGain } from '../../results/values/contest.ts';
 import { sumsThreads } from '../../results/values/thread-shares.ts';
 import { lacksSecondCore } from '../plan/placement-needs.ts';
 import type { LabSpec, SectionSpec } from '../spec.ts';
@@ -128,8 +128,7 @@ function confirmedCause(found: Findings, spec: TakeawaySpec, figures: readonly F
   const gain = figures.findLast((figure) => figure.unit === 'x' && isClearGain(found.record, figure));
   const [challenger, baseline] = (gain ?? first).cells.map((id) => cellsOf(found.record).get(id));
   if (gain !== undefined) return challenger && supportsCause(found, gain, spec) ? cause[challenger.subject] : undefined;
-  const isBaselineFaster =
-    baseline && directionOf(found.record, first) === 'loss' && first.estimate < 1 / MAX_TIE_RATIO;
+  const isBaselineFaster = baseline && directionOf(found.record, first) === 'loss' && exceedsTie(1 / first.estimate);
   const isExplained = isBaselineFaster && challenger && (spec.explains?.(challenger, baseline, found) ?? true);
   return isExplained ? cause[baseline.subject] : undefined;
 }

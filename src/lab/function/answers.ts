@@ -4,7 +4,7 @@ import { duration, percent, times } from '../../io/quantity.ts';
 import type { Choice, Figure } from '../../results/format/schema.ts';
 import { intervalText } from '../../results/text/figure-text.ts';
 import { cellsOf } from '../../results/text/words.ts';
-import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
+import { exceedsTie } from '../../results/values/contest.ts';
 import { copyShare } from '../../results/values/copy-share.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
 import type { TakeawaySpec } from '../conclude/claims.ts';
@@ -116,7 +116,7 @@ function adviceOf(found: Findings, { probe, neededS }: Context, comparison: Comp
       return inconclusive('Promise.all may be faster with all items, which need a larger --budget');
     return adviceToUse(found, probe, comparison, speed);
   }
-  if (isIndivisible || (gain.high !== null && gain.high <= MAX_TIE_RATIO)) {
+  if (isIndivisible || (gain.high !== null && !exceedsTie(gain.high))) {
     const use = poolForServer(found, probe, loop);
     return {
       sentence: `Keep the loop: ${whyNoGain(found, probe)}${isIndivisible ? '' : `. The best alternative, ${name}, is ${speed}`}`,

@@ -3,7 +3,7 @@
 import type { Figure } from '../../results/format/schema.ts';
 import { correctedRatio, speedupOf } from '../../results/values/contest.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
-import { keepsUp } from '../conclude/experiment/rankings.ts';
+import { bestRow } from '../conclude/best-row.ts';
 import type { Findings } from '../conclude/findings.ts';
 import { NAMES } from './context.ts';
 import { hasThreads, type Probe } from './protocol.ts';
@@ -33,7 +33,7 @@ export function comparisonOf(found: Findings, probe: Probe): Comparison | null {
     (row) => row !== loop && !(row.cell.subject === 'piscina' && probe.alteredResult === 'Buffer'),
   );
   const candidates = candidatesOf(found, others);
-  const fastest = firstTied(found, candidates);
+  const fastest = bestRow(found, candidates);
   if (!loop || !fastest) return null;
 
   // A winner must allow for being the best of all cases that could beat the loop.
@@ -64,17 +64,11 @@ function fastestFirst(rows: readonly SummaryRow[]): SummaryRow[] {
   return rows.toSorted((a, b) => (a.perOpNs ?? 0) - (b.perOpNs ?? 0));
 }
 
-/** The first of the rows that ties with the fastest. */
-function firstTied(found: Findings, rows: readonly SummaryRow[]): SummaryRow | undefined {
-  const [best] = fastestFirst(rows);
-  return rows.find((row) => keepsUp(found, { row: best }, { row }));
-}
-
 /** The best case of each method, simplest method first. Automatic chunks win a tie. */
 function candidatesOf(found: Findings, rows: readonly SummaryRow[]): SummaryRow[] {
   return [...NAMES.keys()].flatMap((method) => {
     const own = fastestFirst(rows.filter(({ cell }) => cell.subject === method));
     const simplestFirst = own.toSorted((a, b) => Math.sign(a.cell.params.chunk) - Math.sign(b.cell.params.chunk));
-    return firstTied(found, simplestFirst) ?? [];
+    return bestRow(found, simplestFirst) ?? [];
   });
 }

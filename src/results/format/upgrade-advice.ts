@@ -2,7 +2,7 @@
 import { shortTimes } from '../../io/quantity.ts';
 import type { Cells } from '../text/figure-text.ts';
 import { subjectName } from '../text/subject-name.ts';
-import { type Direction, directionBeyond, MAX_TIE_RATIO } from '../values/contest.ts';
+import { type Direction, directionBeyond, exceedsTie } from '../values/contest.ts';
 import type { OldAdvice } from './old-conclusions-schema.ts';
 
 type Gain = NonNullable<OldAdvice['gain']>;
@@ -31,7 +31,7 @@ export function adviceSentence(advice: OldAdvice, cells: Cells): string {
     if (gain) return `Use ${name}${when}: it is ${speed} as ${baseline}.`;
     return `Keep ${name}${when}: ${rival} is ${speed}, but that lead is too small or too uncertain to switch.`;
   }
-  if ((best.high ?? Infinity) <= MAX_TIE_RATIO) return `Keep ${name}${when}: no alternative is significantly faster.`;
+  if (!exceedsTie(best.high ?? Infinity)) return `Keep ${name}${when}: no alternative is significantly faster.`;
   const opening = gain ? 'No recommendation' : `Keep ${name}`;
   return `${opening}${when}: ${rival} measured ${speed} as ${baseline}, but the run could not confirm a difference.`;
 }

@@ -6,7 +6,7 @@ import { isSameDistance } from '../../stats/distances.ts';
 import { sum } from '../../stats/sum.ts';
 import type { DistanceEffect, LabResult } from '../format/schema.ts';
 import { isSeries } from '../format/series-trial.ts';
-import { MAX_TIE_RATIO } from '../values/contest.ts';
+import { isWithinTie } from '../values/contest.ts';
 import { factorOf } from '../values/outcome.ts';
 import {
   controlCpus,
@@ -97,7 +97,7 @@ export function otherDistanceRatio({ distance, overview }: LabResult): string | 
   const changeOf = ({ slowdown = Infinity }: DistanceEffect): number => factorOf(slowdown);
   const [largest] = values.filter(({ isClear }) => isClear).sort((a, b) => changeOf(b) - changeOf(a));
   if (largest !== undefined) return `${moved}, ${changeText(largest, otherNs > distance.roundTripNs)}.`;
-  return values.length > 0 && values.every((own) => changeOf(own) <= MAX_TIE_RATIO) ? `${lead} the same.` : null;
+  return values.length > 0 && values.every((own) => isWithinTie(changeOf(own))) ? `${lead} the same.` : null;
 }
 
 function changeText({ name, workload, slowdown = 1 }: DistanceEffect, isFar: boolean): string {

@@ -3,7 +3,7 @@
 import { listed } from '../../io/counted.ts';
 import { shortTimes } from '../../io/quantity.ts';
 import type { Figure } from '../format/schema.ts';
-import { MAX_TIE_RATIO } from '../values/contest.ts';
+import { exceedsTie } from '../values/contest.ts';
 import { factorOf, type Outcome, ratiosOfShortSeries } from '../values/outcome.ts';
 
 interface Terms {
@@ -117,7 +117,7 @@ function clause(compared: Compared, verb: string, degree: string, link: string):
 /** The interval excludes 1, or the estimate is beyond a tie. */
 function hasLeaning({ estimate, low, high }: Figure): boolean {
   const excludesOne = (low !== null && low > 1) || (high !== null && high < 1);
-  return factorOf(estimate) > MAX_TIE_RATIO || (excludesOne && shortTimes(factorOf(estimate)) !== shortTimes(1));
+  return exceedsTie(factorOf(estimate)) || (excludesOne && shortTimes(factorOf(estimate)) !== shortTimes(1));
 }
 
 function rangeText(outcome: Outcome, { adjective }: Side): string {

@@ -12,6 +12,16 @@ import type { SummaryRow } from './summary.ts';
 /** A strategy that takes up to so many times as long as the fastest ties with it (column-ranking.ts). */
 export const MAX_TIE_RATIO = 1.25;
 
+/** Returns whether a ratio is too far above 1 to be a tie. */
+export function exceedsTie(ratio: number): boolean {
+  return ratio > MAX_TIE_RATIO;
+}
+
+/** Returns whether a ratio is a tie, in whichever direction it differs from 1. */
+export function isWithinTie(ratio: number): boolean {
+  return Math.max(ratio, 1 / ratio) <= MAX_TIE_RATIO;
+}
+
 /** A smaller speedup is noise, or within the error of a simulation. Most of that error cancels in a ratio of far over near. */
 export function minGain(record: LabResult, cell: Cell, than?: Cell): number {
   if (!cell.simulated) return 1 + noiseFloor(record).ratio;
@@ -52,6 +62,11 @@ export function speedupOf(record: LabResult, row: SummaryRow, than: SummaryRow):
 /** Returns whether the whole interval of a ratio is above the noise floor, or above the error of a simulation. */
 export function isClearGain(record: LabResult, figure: Figure | undefined): boolean {
   return figure !== undefined && directionOf(record, figure) === 'gain';
+}
+
+/** Returns whether a ratio is a clear gain, and also larger than a tie. */
+export function isGainBeyondTie(record: LabResult, figure: Figure | undefined): boolean {
+  return figure !== undefined && isClearGain(record, figure) && exceedsTie(figure.estimate);
 }
 
 /** Returns whether the interval of a speedup neither shows a gain nor rules out one that is larger than a tie. */

@@ -3,7 +3,6 @@
 import { sameWorkIn } from '../../../results/caveats/ranking-rule.ts';
 import { mayBeDeadCode } from '../../../results/caveats/scenario-warnings.ts';
 import type { Figure } from '../../../results/format/schema.ts';
-import { entrantOf, rankColumn } from '../../../results/values/column-ranking.ts';
 import { speedupOf } from '../../../results/values/contest.ts';
 import { workloadKey } from '../../plan/experiment.ts';
 import type { Findings } from '../findings.ts';
@@ -57,12 +56,4 @@ export function speedup(found: Findings, entry: Entry, than: Entry): Figure | un
 
 export function among(entries: readonly Placed[], subjects: readonly string[]): Placed[] {
   return entries.filter(({ row }) => subjects.includes(row.cell.subject));
-}
-
-/** Returns whether `entry` ties with the fastest value, and is not measurably slower. */
-export function keepsUp(found: Findings, fastest: Pick<Entry, 'row'>, entry: Pick<Entry, 'row'>): boolean {
-  if (entry.row === fastest.row) return true;
-  if (speedupOf(found.record, fastest.row, entry.row) === undefined) return false;
-  const ranking = rankColumn([fastest, entry].map(({ row }) => entrantOf(found.record, row)));
-  return ranking.some(({ row, isTie, isBeaten }) => row === entry.row && isTie && !isBeaten);
 }

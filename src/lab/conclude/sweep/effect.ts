@@ -2,7 +2,8 @@ import { outcomeClause } from '../../../results/text/outcome-clause.ts';
 import { paramText } from '../../../results/text/param-text.ts';
 import { sweepValue } from '../../../results/text/row-label.ts';
 import { isOpenDifference, outcomeOf } from '../../../results/values/outcome.ts';
-import { keepsUp, speedup } from '../experiment/rankings.ts';
+import { tiesWith } from '../best-row.ts';
+import { speedup } from '../experiment/rankings.ts';
 import type { Findings } from '../findings.ts';
 import { speedOf } from '../overview-values.ts';
 import type { Entrant, SweepStatement } from './points.ts';
@@ -25,7 +26,8 @@ export function effectOf(
   const slowest = slower.at(-1);
   if (slowest === undefined) return undefined;
   const ascending = curve.toSorted((a, b) => valueAt(a) - valueAt(b));
-  const best = ascending.find((entry) => keepsUp(found, fastest, entry) && beats(found, entry, slowest)) ?? fastest;
+  const best =
+    ascending.find((entry) => tiesWith(found, entry.row, fastest.row) && beats(found, entry, slowest)) ?? fastest;
   const figure = speedup(found, best, slowest);
   if (figure === undefined) return undefined;
 

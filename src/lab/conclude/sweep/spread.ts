@@ -3,7 +3,7 @@ import { percent } from '../../../io/quantity.ts';
 import { statedValue } from '../../../results/text/figure-text.ts';
 import { paramText } from '../../../results/text/param-text.ts';
 import { sweepValue } from '../../../results/text/row-label.ts';
-import { isClearGain, MAX_TIE_RATIO } from '../../../results/values/contest.ts';
+import { exceedsTie, isGainBeyondTie } from '../../../results/values/contest.ts';
 import { speedup } from '../experiment/rankings.ts';
 import type { Findings } from '../findings.ts';
 import type { Entrant, SweepStatement } from './points.ts';
@@ -27,12 +27,11 @@ export function spreadOf(
     const figure = rows.length > 1 ? speedup(found, fastest, slowest) : undefined;
     return figure ? { fastest, slowest, figure, at: paramText(axis, sweepValue(fastest.row.cell, axis) ?? 0) } : [];
   });
-  if (later.length === 0 || !isClearGain(found.record, first.figure) || first.figure.estimate <= MAX_TIE_RATIO)
-    return undefined;
+  if (later.length === 0 || !isGainBeyondTie(found.record, first.figure)) return undefined;
 
   const { figure } = first;
   const text = `With ${first.at}, ${first.fastest.name} is ${statedValue(figure)} as fast as ${first.slowest.name}`;
-  const close = later.slice(later.findLastIndex((point) => point.figure.estimate > MAX_TIE_RATIO) + 1);
+  const close = later.slice(later.findLastIndex((point) => exceedsTie(point.figure.estimate)) + 1);
   if (close.length === 0) {
     const last = later[later.length - 1];
     const gap = `the fastest and the slowest differ by ${statedValue(last.figure)}`;

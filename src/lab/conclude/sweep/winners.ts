@@ -6,7 +6,8 @@ import { statedValue } from '../../../results/text/figure-text.ts';
 import { outcomeClause } from '../../../results/text/outcome-clause.ts';
 import { isClearGain } from '../../../results/values/contest.ts';
 import { isOpenDifference, outcomeOf } from '../../../results/values/outcome.ts';
-import { keepsUp, speedup } from '../experiment/rankings.ts';
+import { tiesWith } from '../best-row.ts';
+import { speedup } from '../experiment/rankings.ts';
 import type { Findings } from '../findings.ts';
 import { type Entrant, type Point, placeText, rangesOf, type SweepStatement } from './points.ts';
 
@@ -77,7 +78,7 @@ function winsAt(found: Findings, point: Point): Lead[] {
   const { ranking, baseline } = point;
   const better = baseline ? ranking.filter((entrant) => beats(found, entrant, baseline)) : [];
   if (baseline && better.length > 0) {
-    const winners = better.filter((entrant) => keepsUp(found, better[0], entrant));
+    const winners = better.filter(({ row }) => tiesWith(found, row, better[0].row));
     return winners.flatMap((winner) => leadOf(found, point, winner, baseline));
   }
   const [fastest, ...others] = ranking;
