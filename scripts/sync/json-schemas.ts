@@ -1,6 +1,6 @@
 /** The files of docs/reference/schemas, from the definitions that validate each format. */
 import { z } from 'zod';
-import { COMPARISON_SCHEMA, labComparison } from '../../src/compare/schema.ts';
+import { COMPARISON_SCHEMA, labComparison } from '../../src/compare/shared/schema.ts';
 import { NATIVE_SCHEMA_NAME, nativeResult } from '../../src/results/format/native-result.ts';
 import { resultJsonSchema, SCHEMA_NAME } from '../../src/results/format/schema.ts';
 import { SUITE_SCHEMA_NAME, suiteJsonSchema } from '../../src/results/format/suite-result.ts';

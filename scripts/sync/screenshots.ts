@@ -8,7 +8,7 @@ import { type Browser, chromium, type Page } from 'playwright-core';
 import { readLabRun } from '../../src/cli/lab/gallery.ts';
 import { UsageError } from '../../src/cli/terminal/failure.ts';
 import { LAUNCHER } from '../../src/cli/terminal/launcher.ts';
-import { readNamed } from '../../src/compare/read-sides.ts';
+import { readNamed } from '../../src/compare/shared/runs/read-sides.ts';
 import { solvedStub } from '../../src/course/stub.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { referenceSide } from '../../src/compare/reference-runs.ts';
+import { referenceSide } from '../../src/compare/shared/runs/reference-runs.ts';
 import { shownComparison } from '../compare/lab-screens.ts';
 import { hostileSides } from '../compare/series.ts';
 import { describeInBrowser, violationsOf } from './pages.ts';

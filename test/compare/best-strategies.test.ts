@@ -1,6 +1,6 @@
 /** Whether the best strategy differs between machines, on invented runs whose winners are known. */
 import { describe, expect, test } from 'vitest';
-import { labComparison } from '../../src/compare/schema.ts';
+import { labComparison } from '../../src/compare/shared/schema.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';
 import type { Doing } from '../labs/invented-runs.ts';

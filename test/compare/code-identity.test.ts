@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Occurrence } from '../../src/compare/cases.ts';
 import { codeOf, withUnusualCode } from '../../src/compare/collect/unusual-code.ts';
-import { differInCode, differInScenario } from '../../src/compare/other-code.ts';
+import type { Occurrence } from '../../src/compare/shared/cases/cases.ts';
+import { differInCode, differInScenario } from '../../src/compare/shared/cases/other-code.ts';
 import type { Cell } from '../../src/results/format/schema.ts';
 import { upgradeRun } from '../../src/results/format/upgrade-run.ts';
 import { sampleRecord } from '../results/sample.ts';

@@ -3,7 +3,7 @@ import { chartsOf } from '../../src/compare/collect/charts.ts';
 import { summaryOf } from '../../src/compare/collect/summary.ts';
 import { timeText } from '../../src/compare/collect/times-table.ts';
 import { markedName, summaryNotes } from '../../src/compare/collect/words.ts';
-import { compareSides } from '../../src/compare/compare.ts';
+import { compareSides } from '../../src/compare/shared/compare-cases.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { recordedRun, recordedSide } from '../results/recorded-runs.ts';
 import { collectionOf } from './class.ts';

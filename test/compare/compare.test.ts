@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { answerFor } from '../../src/compare/answer.ts';
-import { compareSides } from '../../src/compare/compare.ts';
-import { labComparison } from '../../src/compare/schema.ts';
-import { caveats, hasFailed, remarks } from '../../src/compare/words.ts';
+import { compareSides } from '../../src/compare/shared/compare-cases.ts';
+import { labComparison } from '../../src/compare/shared/schema.ts';
+import { caveats, hasFailed, remarks } from '../../src/compare/shared/words.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { series, sideOf } from './series.ts';
 

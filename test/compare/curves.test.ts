@@ -1,6 +1,6 @@
 /** Comparisons of machines whose labs open with a curve by thread count. */
 import { describe, expect, test } from 'vitest';
-import { curveSlide } from '../../src/compare/main-slide.ts';
+import { curveSlide } from '../../src/compare/files/main-slide.ts';
 import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';
 import { onMachines } from './lab-screens.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { inUnit } from '../../src/compare/values.ts';
+import { inUnit } from '../../src/compare/shared/tables/scaled-values.ts';
 
 test('the longest time of a confidence interval is its lowest rate', () => {
   const rate = inUnit({ estimate: 20, low: 10, high: 40 }, { unit: 'ops/s', ops: 'items' });

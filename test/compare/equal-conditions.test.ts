@@ -2,11 +2,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { isOneHost } from '../../src/compare/machines.ts';
 import { isMatrixFile } from '../../src/compare/matrices/matrices.ts';
-import { withVerdict } from '../../src/compare/mean-words.ts';
-import { readNamed, readSides } from '../../src/compare/read-sides.ts';
-import { costRows } from '../../src/compare/words.ts';
+import { withVerdict } from '../../src/compare/shared/cases/leads.ts';
+import { isOneHost } from '../../src/compare/shared/runs/machine-identity.ts';
+import { readNamed, readSides } from '../../src/compare/shared/runs/read-sides.ts';
+import { costRows } from '../../src/compare/shared/words.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { sampleRecord } from '../results/sample.ts';
 import { temporaryFolder } from '../temporary-folder.ts';

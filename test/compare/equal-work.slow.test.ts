@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { readGallery } from '../../src/cli/lab/gallery.ts';
 import { printTable } from '../../src/cli/results/compare-table.ts';
-import { compareSides } from '../../src/compare/compare.ts';
-import { speedVerdict } from '../../src/compare/headline.ts';
-import type { Side } from '../../src/compare/read-sides.ts';
-import type { LabComparison } from '../../src/compare/schema.ts';
-import { keyTable } from '../../src/compare/summary.ts';
-import { caveats } from '../../src/compare/words.ts';
+import { speedVerdict } from '../../src/compare/machines/headline.ts';
+import { compareSides } from '../../src/compare/shared/compare-cases.ts';
+import type { Side } from '../../src/compare/shared/runs/read-sides.ts';
+import type { LabComparison } from '../../src/compare/shared/schema.ts';
+import { keyTable } from '../../src/compare/shared/tables/time-tables.ts';
+import { caveats } from '../../src/compare/shared/words.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { upgradeConclusions } from '../../src/results/format/upgrade-conclusions.ts';
 import { headlineCells } from '../../src/results/text/finding-text.ts';

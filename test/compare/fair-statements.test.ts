@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import { answerFor } from '../../src/compare/answer.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
-import type { Side } from '../../src/compare/read-sides.ts';
-import { caveats, remarks } from '../../src/compare/words.ts';
+import type { Side } from '../../src/compare/shared/runs/read-sides.ts';
+import { caveats, remarks } from '../../src/compare/shared/words.ts';
 import { recordedSide } from '../results/recorded-runs.ts';
 import { withoutLibraries } from './page-text.ts';
 import { type MachinePlan, runOn, sideOf } from './series.ts';

@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { trendOf } from '../../src/compare/ci/trend.ts';
 import { trendNotes } from '../../src/compare/ci/trend-summary.ts';
-import { compareSides, gateOf } from '../../src/compare/compare.ts';
-import { FINDINGS, type FindingKind } from '../../src/compare/gate-words.ts';
-import type { Side } from '../../src/compare/read-sides.ts';
-import { caveats } from '../../src/compare/words.ts';
+import { compareSides, gateOf } from '../../src/compare/shared/compare-cases.ts';
+import type { Side } from '../../src/compare/shared/runs/read-sides.ts';
+import { caveats } from '../../src/compare/shared/words.ts';
+import { FINDINGS, type FindingKind } from '../../src/compare/versions/gate-words.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { type SeriesPlan, series } from './series.ts';
 

@@ -1,7 +1,7 @@
 /** The gate's outcomes for known changes. gate-findings.test.ts has every kind of finding. */
 import { expect, test } from 'vitest';
-import { compareSides, gateOf } from '../../src/compare/compare.ts';
-import type { Side } from '../../src/compare/read-sides.ts';
+import { compareSides, gateOf } from '../../src/compare/shared/compare-cases.ts';
+import type { Side } from '../../src/compare/shared/runs/read-sides.ts';
 import type { Cell } from '../../src/results/format/schema.ts';
 import { runOn, sideOf } from './series.ts';
 

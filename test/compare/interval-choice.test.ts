@@ -1,7 +1,7 @@
 /** Which variance a confidence interval rests on. The expected values are the textbook formulas on invented trials. */
 import { describe, expect, test } from 'vitest';
-import type { Occurrence } from '../../src/compare/cases.ts';
-import { BETWEEN_RUNS, speedsOver } from '../../src/compare/run-variation.ts';
+import type { Occurrence } from '../../src/compare/shared/cases/cases.ts';
+import { BETWEEN_RUNS, speedsOver } from '../../src/compare/shared/cases/run-variation.ts';
 import type { Cell } from '../../src/results/format/schema.ts';
 import { BASIC_COSTS } from '../../src/results/values/basic-costs.ts';
 import { caseValue, type Value } from '../../src/results/values/case-value.ts';

@@ -1,8 +1,8 @@
 /** Every lab's tables can be joined, whatever the machines. */
 
 import { expect, test } from 'vitest';
-import { findingSummary } from '../../src/compare/findings.ts';
-import { referenceSide } from '../../src/compare/reference-runs.ts';
+import { findingSummary } from '../../src/compare/machines/findings.ts';
+import { referenceSide } from '../../src/compare/shared/runs/reference-runs.ts';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { screenFindings } from '../../src/results/text/finding-text.ts';

@@ -2,8 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { clearlyLargest } from '../../src/compare/findings.ts';
-import { caveats } from '../../src/compare/words.ts';
+import { clearlyLargest } from '../../src/compare/machines/findings.ts';
+import { caveats } from '../../src/compare/shared/words.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import type { ShownTable } from '../../src/results/values/shown-table.ts';
 import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { answerFor } from '../../src/compare/answer.ts';
-import { casesOf } from '../../src/compare/cases.ts';
 import { chartsOf } from '../../src/compare/collect/charts.ts';
 import { Collection } from '../../src/compare/collect/collection.ts';
-import { compareSides, sectionsOf } from '../../src/compare/compare.ts';
-import { matchSides } from '../../src/compare/match-cells.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
+import { casesOf } from '../../src/compare/shared/cases/cases.ts';
+import { matchSides } from '../../src/compare/shared/cases/match-cells.ts';
+import { compareSides, sectionsOf } from '../../src/compare/shared/compare-cases.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import type { Effort, LabSpec } from '../../src/lab/spec.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { casesOf } from '../../src/compare/cases.ts';
-import { machineIdentity } from '../../src/compare/machines.ts';
-import { matchSides } from '../../src/compare/match-cells.ts';
+import { casesOf } from '../../src/compare/shared/cases/cases.ts';
+import { matchSides } from '../../src/compare/shared/cases/match-cells.ts';
+import { machineIdentity } from '../../src/compare/shared/runs/machine-identity.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { withPlans } from '../results/sample.ts';
 import { runOn, sideOf } from './series.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import SUITE from '../../labs/suite.ts';
 import { answerFor } from '../../src/compare/answer.ts';
-import type { Side } from '../../src/compare/read-sides.ts';
-import { referenceSide } from '../../src/compare/reference-runs.ts';
+import type { Side } from '../../src/compare/shared/runs/read-sides.ts';
+import { referenceSide } from '../../src/compare/shared/runs/reference-runs.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { recordedSide } from '../results/recorded-runs.ts';
 import { type MachinePlan, runOn, sideOf } from './series.ts';

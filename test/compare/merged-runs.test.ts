@@ -1,6 +1,6 @@
 /** The values of several runs, of which one is short or stalled. */
 import { expect, test } from 'vitest';
-import { costsOf, p99Of } from '../../src/compare/samples.ts';
+import { costsOf, p99Of } from '../../src/compare/shared/cases/samples.ts';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { caseValue } from '../../src/results/values/case-value.ts';

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { labsOf } from '../../src/cli/results/with-reference.ts';
 import { answerFor, reconcludedSide } from '../../src/compare/answer.ts';
-import { readNamed, type Side } from '../../src/compare/read-sides.ts';
-import { referenceNames, referenceSide } from '../../src/compare/reference-runs.ts';
+import { readNamed, type Side } from '../../src/compare/shared/runs/read-sides.ts';
+import { referenceNames, referenceSide } from '../../src/compare/shared/runs/reference-runs.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { shownComparison } from './lab-screens.ts';
 

@@ -1,10 +1,10 @@
 import { parse } from 'csv-parse/sync';
 import { expect, test } from 'vitest';
-import { compareSides } from '../../src/compare/compare.ts';
-import { cellTable, trialTable } from '../../src/compare/csv.ts';
-import { haveUnclearNames, sideTitles } from '../../src/compare/names.ts';
-import type { Side } from '../../src/compare/read-sides.ts';
-import { screenTitle } from '../../src/compare/words.ts';
+import { cellTable, trialTable } from '../../src/compare/files/run-csv.ts';
+import { compareSides } from '../../src/compare/shared/compare-cases.ts';
+import type { Side } from '../../src/compare/shared/runs/read-sides.ts';
+import { haveUnclearNames, sideTitles } from '../../src/compare/shared/runs/side-names.ts';
+import { screenTitle } from '../../src/compare/shared/words.ts';
 import { seriesRun } from './series.ts';
 
 const sample = seriesRun({ name: 'sample', runs: 1 }, 0);

@@ -2,8 +2,6 @@
 
 import { describe, expect, test } from 'vitest';
 import { answerFor } from '../../src/compare/answer.ts';
-import { speedAndVerdict } from '../../src/compare/case-text.ts';
-import { renderMarkdown } from '../../src/compare/ci/markdown.ts';
 import { changeOf, trendOf } from '../../src/compare/ci/trend.ts';
 import { trendTable } from '../../src/compare/ci/trend-summary.ts';
 import { chartsOf } from '../../src/compare/collect/charts.ts';
@@ -11,8 +9,10 @@ import { findOutliers } from '../../src/compare/collect/outliers.ts';
 import { summaryOf } from '../../src/compare/collect/summary.ts';
 import { timeText } from '../../src/compare/collect/times-table.ts';
 import { summaryNotes } from '../../src/compare/collect/words.ts';
-import { compareSides, gateOf } from '../../src/compare/compare.ts';
-import { caveats, costRows } from '../../src/compare/words.ts';
+import { renderMarkdown } from '../../src/compare/files/markdown.ts';
+import { compareSides, gateOf } from '../../src/compare/shared/compare-cases.ts';
+import { speedAndVerdict } from '../../src/compare/shared/tables/case-text.ts';
+import { caveats, costRows } from '../../src/compare/shared/words.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { collectionOf } from './class.ts';
 import { runOn, series, sideOf } from './series.ts';

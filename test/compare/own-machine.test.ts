@@ -1,11 +1,11 @@
 /** A comparison answers the question of the machine's owner, on runs whose times are known. */
 import { describe, expect, test } from 'vitest';
 import SUITE from '../../labs/suite.ts';
-import { mainSlide } from '../../src/compare/main-slide.ts';
-import { mainTable } from '../../src/compare/main-table.ts';
-import type { Side } from '../../src/compare/read-sides.ts';
-import { referenceSide } from '../../src/compare/reference-runs.ts';
-import { speedAnswer } from '../../src/compare/speed-answer.ts';
+import { mainSlide } from '../../src/compare/files/main-slide.ts';
+import { mainTable } from '../../src/compare/files/main-table.ts';
+import { speedAnswer } from '../../src/compare/machines/table-verdict.ts';
+import type { Side } from '../../src/compare/shared/runs/read-sides.ts';
+import { referenceSide } from '../../src/compare/shared/runs/reference-runs.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { SCENARIO_LAB } from '../../src/results/values/function-views.ts';
 import { inventedScreen } from '../labs/invented-screens.ts';

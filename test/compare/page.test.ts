@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { printComparison } from '../../src/cli/results/compare-print.ts';
 import { answerFor } from '../../src/compare/answer.ts';
-import { gateOf } from '../../src/compare/compare.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
-import type { Side } from '../../src/compare/read-sides.ts';
-import { caveats } from '../../src/compare/words.ts';
+import { gateOf } from '../../src/compare/shared/compare-cases.ts';
+import type { Side } from '../../src/compare/shared/runs/read-sides.ts';
+import { caveats } from '../../src/compare/shared/words.ts';
 import { textWidth } from '../../src/io/text-width.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { chartsOf, withoutLibraries } from './page-text.ts';

@@ -3,9 +3,9 @@
 import { expect, test } from 'vitest';
 import SUITE from '../../labs/suite.ts';
 import { answerFor } from '../../src/compare/answer.ts';
-import { compareSides } from '../../src/compare/compare.ts';
-import { readNamed, type Side } from '../../src/compare/read-sides.ts';
-import { referenceNames, referenceSide } from '../../src/compare/reference-runs.ts';
+import { compareSides } from '../../src/compare/shared/compare-cases.ts';
+import { readNamed, type Side } from '../../src/compare/shared/runs/read-sides.ts';
+import { referenceNames, referenceSide } from '../../src/compare/shared/runs/reference-runs.ts';
 import { BASIC_COST_IDS } from '../../src/results/values/basic-costs.ts';
 import { hasOnlySuite } from '../gallery/suite-only.ts';
 import { recordedPath } from '../results/recorded-runs.ts';

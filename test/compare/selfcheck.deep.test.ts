@@ -1,7 +1,7 @@
 /** The figures that `npm run selfcheck:stats` prints for 10,000 comparisons, on fewer. */
 import { expect, test } from 'vitest';
-import { NOISE_MODELS, recordSides } from '../../src/compare/noise-models.ts';
-import { checkGates, checkVerdicts } from '../../src/compare/selfcheck.ts';
+import { NOISE_MODELS, recordSides } from '../../src/compare/versions/noise-models.ts';
+import { checkGates, checkVerdicts } from '../../src/compare/versions/selfcheck.ts';
 import { FEWEST_RUNS } from '../../src/stats/judge-runs.ts';
 import { createRandom } from '../../src/stats/random.ts';
 

@@ -1,5 +1,5 @@
 /** Series of runs made from the sample record: no clock, no machine. */
-import type { Side } from '../../src/compare/read-sides.ts';
+import type { Side } from '../../src/compare/shared/runs/read-sides.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { failureOf } from '../../src/results/values/value.ts';
 import { createRandom } from '../../src/stats/random.ts';

@@ -3,7 +3,7 @@ import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { GALLERY } from '../../src/cli/lab/gallery.ts';
-import { referenceNames } from '../../src/compare/reference-runs.ts';
+import { referenceNames } from '../../src/compare/shared/runs/reference-runs.ts';
 import { PROJECT } from '../../src/io/paths.mjs';
 import { callAll } from '../cli/calls.ts';
 import { folderFaults } from './folder-faults.ts';

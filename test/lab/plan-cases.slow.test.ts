@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { casesOf } from '../../src/compare/cases.ts';
+import { casesOf } from '../../src/compare/shared/cases/cases.ts';
 import { NO_CONCLUSION } from '../../src/lab/conclude/concluded.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import type { Effort, LabSpec } from '../../src/lab/spec.ts';

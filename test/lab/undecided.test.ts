@@ -1,7 +1,7 @@
 /** What short series and noisy runs say, from invented trials whose ratios and intervals are known. */
 import { describe, expect, test } from 'vitest';
-import { NOISE_MODELS } from '../../src/compare/noise-models.ts';
-import { checkSeries } from '../../src/compare/selfcheck-series.ts';
+import { NOISE_MODELS } from '../../src/compare/versions/noise-models.ts';
+import { checkSeries } from '../../src/compare/versions/selfcheck-series.ts';
 import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { Findings } from '../../src/lab/conclude/findings.ts';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';

@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import { printResult, screenOf } from '../../src/cli/lab/print.ts';
 import type { Output } from '../../src/cli/terminal/output.ts';
-import { recommendedCells } from '../../src/compare/overview.ts';
+import { recommendedCells } from '../../src/compare/shared/cases/lab-means.ts';
 import { html } from '../../src/io/html/html.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { shownSummaries } from '../../src/report/charts/shown-summaries.ts';

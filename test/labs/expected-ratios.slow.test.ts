@@ -1,6 +1,6 @@
 /** The gallery's real and simulated runs show what we expect of the hardware and of the algorithms. */
 import { describe, expect, test } from 'vitest';
-import { referenceNames } from '../../src/compare/reference-runs.ts';
+import { referenceNames } from '../../src/compare/shared/runs/reference-runs.ts';
 import { isSimulated } from '../../src/results/caveats/model-error.ts';
 import { atOneDistance } from '../../src/results/values/trials-at-distance.ts';
 import { hasOnlySuite } from '../gallery/suite-only.ts';

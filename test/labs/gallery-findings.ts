@@ -1,4 +1,4 @@
-import { hasOwnRun, referenceNames, referenceSide } from '../../src/compare/reference-runs.ts';
+import { hasOwnRun, referenceNames, referenceSide } from '../../src/compare/shared/runs/reference-runs.ts';
 import { Findings } from '../../src/lab/conclude/findings.ts';
 import { atDistance, atOneDistance, roundTripsOf } from '../../src/results/values/trials-at-distance.ts';
 import { subjects } from './invented-runs.ts';

@@ -1,6 +1,6 @@
 /** Properties of every lab's plan, on synthetic machines of 2 to 256 CPUs. */
 import { describe, expect, test } from 'vitest';
-import { keyOf } from '../../src/compare/cases.ts';
+import { keyOf } from '../../src/compare/shared/cases/cases.ts';
 import { Findings } from '../../src/lab/conclude/findings.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { type Choice, type Plan, planRun } from '../../src/lab/plan/plan.ts';

@@ -1,7 +1,7 @@
 /** The NUMA lab's table of near and far, on invented machines whose ratios are known. */
 import { expect, test } from 'vitest';
 import numa from '../../labs/numa/lab.ts';
-import { readNamed } from '../../src/compare/read-sides.ts';
+import { readNamed } from '../../src/compare/shared/runs/read-sides.ts';
 import type { Html } from '../../src/io/html/html.ts';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
 import { type Choice, type Plan, planRun } from '../../src/lab/plan/plan.ts';

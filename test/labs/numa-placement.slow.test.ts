@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import numa from '../../labs/numa/lab.ts';
 import { Collection } from '../../src/compare/collect/collection.ts';
-import { compareSides } from '../../src/compare/compare.ts';
-import { cellTable, trialTable } from '../../src/compare/csv.ts';
+import { cellTable, trialTable } from '../../src/compare/files/run-csv.ts';
+import { compareSides } from '../../src/compare/shared/compare-cases.ts';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import { renderTable } from '../../src/report/terminal/table.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import ringbuf from '../../labs/ringbuf/lab.ts';
 import { readRun } from '../../src/cli/lab/gallery.ts';
-import { differInCode, differInScenario } from '../../src/compare/other-code.ts';
+import { differInCode, differInScenario } from '../../src/compare/shared/cases/other-code.ts';
 import { conclude } from '../../src/lab/conclude/conclude.ts';
 import type { PlannedCell } from '../../src/lab/plan/plan.ts';
 import { channel, ring } from '../../src/library/index.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import speedup from '../../labs/speedup/lab.ts';
-import { compareSides } from '../../src/compare/compare.ts';
+import { compareSides } from '../../src/compare/shared/compare-cases.ts';
 import { conclude } from '../../src/lab/conclude/conclude.ts';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import { OtherPrograms } from '../../src/lab/measure/other-programs.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compareSides, gateOf } from '../../src/compare/compare.ts';
+import { compareSides, gateOf } from '../../src/compare/shared/compare-cases.ts';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
 import { shownWarnings } from '../../src/report/page/warnings.ts';
 import { whyBelowLimit, withLimitsChecked } from '../../src/results/caveats/limits.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isOneHost } from '../../src/compare/machines.ts';
+import { isOneHost } from '../../src/compare/shared/runs/machine-identity.ts';
 import { machineKey } from '../../src/results/format/machine-key.ts';
 import { sampleRecord } from './sample.ts';
 

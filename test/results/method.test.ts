@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { setupWarnings } from '../../src/compare/setup-notes.ts';
+import { setupWarnings } from '../../src/compare/shared/cases/setup-notes.ts';
 import { differInMethod, METHOD } from '../../src/results/format/method.ts';
 import { type LabResult, SCHEMA_VERSION } from '../../src/results/format/schema.ts';
 import { upgradeRun } from '../../src/results/format/upgrade-run.ts';

@@ -5,7 +5,7 @@
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { readNamed, type Side } from '../../src/compare/read-sides.ts';
+import { readNamed, type Side } from '../../src/compare/shared/runs/read-sides.ts';
 import { readResults } from '../../src/results/format/read-result.ts';
 import { readResultFile } from '../../src/results/format/result-file.ts';
 import type { RunFields } from '../../src/results/format/schema.ts';

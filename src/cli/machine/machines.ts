@@ -1,7 +1,7 @@
 /** `npm run machines`: the gallery's machines, the simulated machines that labs can run on, and how far to trust the model. */
 
-import { readNamed } from '../../compare/read-sides.ts';
-import { referenceNames, referenceSuite } from '../../compare/reference-runs.ts';
+import { readNamed } from '../../compare/shared/runs/read-sides.ts';
+import { referenceNames, referenceSuite } from '../../compare/shared/runs/reference-runs.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { counted, listed } from '../../io/counted.ts';
 import { duration, twoDigits } from '../../io/quantity.ts';

@@ -1,6 +1,6 @@
 /** Prints the tables of a comparison, with as many of their confidence intervals as the terminal has room for. */
-import { RANGES_NOTE } from '../../compare/speed-table.ts';
-import { NO_BREAK_SPACE, withUnbrokenNames } from '../../compare/unbroken-names.ts';
+import { RANGES_NOTE } from '../../compare/shared/tables/speed-table.ts';
+import { NO_BREAK_SPACE, withUnbrokenNames } from '../../compare/shared/tables/unbroken-names.ts';
 import { hasRoomForNames, renderOverviewTable } from '../../report/terminal/overview-table.ts';
 import { fitsBelowTable, noteParagraphs, screenTables } from '../../report/terminal/screen-tables.ts';
 import { captionWithNotes, withColumns } from '../../results/values/overview-table.ts';

@@ -2,9 +2,9 @@
 
 import { caseTimes } from '../../compare/ci/case-times.ts';
 import { EXPORT_FORMATS, exportTimes } from '../../compare/ci/export-formats.ts';
-import { recordsOf, sideAtOneDistance } from '../../compare/common-distance.ts';
-import { Incomparable } from '../../compare/compare.ts';
-import { scenarioLabsIn } from '../../compare/lab-label.ts';
+import { Incomparable } from '../../compare/shared/compare-cases.ts';
+import { recordsOf, sideAtOneDistance } from '../../compare/shared/runs/common-distance.ts';
+import { scenarioLabsIn } from '../../compare/shared/runs/lab-label.ts';
 import { listed } from '../../io/counted.ts';
 import { printable } from '../../io/text-width.ts';
 import { isControl } from '../../results/caveats/ranking-rule.ts';

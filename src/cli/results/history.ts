@@ -1,6 +1,6 @@
 /** What `export` and `trend` share on the command line. */
 import { mixedHardware, readHistory } from '../../compare/ci/read-history.ts';
-import type { SidesRead } from '../../compare/read-sides.ts';
+import type { SidesRead } from '../../compare/shared/runs/read-sides.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { printable } from '../../io/text-width.ts';
 import type { Arguments } from '../terminal/arguments.ts';

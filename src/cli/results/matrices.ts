@@ -1,7 +1,5 @@
 /** `compare` with a CSV file of core-to-core-latency among its arguments: only the latency matrices are compared. */
 
-import { sideAtOneDistance } from '../../compare/common-distance.ts';
-import { Incomparable } from '../../compare/compare.ts';
 import {
   isMatrixFile,
   type Matrix,
@@ -11,7 +9,9 @@ import {
   readMatrix,
   withDistinctNames,
 } from '../../compare/matrices/matrices.ts';
-import { readSides } from '../../compare/read-sides.ts';
+import { Incomparable } from '../../compare/shared/compare-cases.ts';
+import { sideAtOneDistance } from '../../compare/shared/runs/common-distance.ts';
+import { readSides } from '../../compare/shared/runs/read-sides.ts';
 import { printable } from '../../io/text-width.ts';
 import { groupsResult } from '../../report/charts/groups-result.ts';
 import { rangeTable } from '../../report/charts/published-chart.ts';

@@ -5,7 +5,7 @@ import { basename, dirname, join, relative, sep } from 'node:path';
 import { handedIn } from '../../compare/collect/handed-in.ts';
 import { readRun } from '../../compare/collect/read-run.ts';
 import { type Headlines, writeIndex } from '../../compare/index-page/write-index.ts';
-import { RUN_FOLDERS } from '../../compare/run-folders.ts';
+import { RUN_FOLDERS } from '../../compare/shared/runs/run-folders.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { printable } from '../../io/text-width.ts';
 import { WriteFailed } from '../../io/write.ts';

@@ -1,8 +1,8 @@
 /** `compare --with`, and what `compare` offers to someone with one machine. */
 
-import { distinctCpuNames } from '../../compare/machines.ts';
-import type { LoadedRun, Side } from '../../compare/read-sides.ts';
-import { referenceNames, referenceSide } from '../../compare/reference-runs.ts';
+import { distinctCpuNames } from '../../compare/shared/runs/machine-identity.ts';
+import type { LoadedRun, Side } from '../../compare/shared/runs/read-sides.ts';
+import { referenceNames, referenceSide } from '../../compare/shared/runs/reference-runs.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { listed } from '../../io/counted.ts';
 import { shellWord } from '../../io/shell-word.ts';

@@ -1,8 +1,8 @@
 import { virtualRoundTrips } from '../../results/text/distance-text.ts';
-import { exclusionIn } from '../cases.ts';
-import { distinctCells, type Occurrence } from '../match-cells.ts';
-import type { Side } from '../read-sides.ts';
-import { costsOf, type Sample } from '../samples.ts';
+import { exclusionIn } from '../shared/cases/cases.ts';
+import { distinctCells, type Occurrence } from '../shared/cases/match-cells.ts';
+import { costsOf, type Sample } from '../shared/cases/samples.ts';
+import type { Side } from '../shared/runs/read-sides.ts';
 
 /** A case, as its first run has it, and its nanoseconds per operation over all runs. */
 export interface CaseTime extends Occurrence, Pick<Sample, 'figure' | 'failure'> {

@@ -2,8 +2,8 @@
 import { counted } from '../../io/counted.ts';
 import { CI, formatInterval, type Notation, singular } from '../../io/quantity.ts';
 import { roundTripPhrase } from '../../results/text/distance-text.ts';
-import { Incomparable } from '../compare.ts';
-import type { FigureWithin } from '../schema.ts';
+import { Incomparable } from '../shared/compare-cases.ts';
+import type { FigureWithin } from '../shared/schema.ts';
 import type { CaseTime } from './case-times.ts';
 
 interface Benchmark extends CaseTime {

@@ -1,9 +1,9 @@
 /** The runs of several files and folders by machine, for exports and trends. */
 
 import type { LabResult } from '../../results/format/schema.ts';
-import { byStart } from '../by-start.ts';
-import { hostKey } from '../machines.ts';
-import { readSides, type Side, type SidesRead } from '../read-sides.ts';
+import { byStart } from '../shared/runs/by-start.ts';
+import { hostKey } from '../shared/runs/machine-identity.ts';
+import { readSides, type Side, type SidesRead } from '../shared/runs/read-sides.ts';
 
 /**
  * A side for each machine, whichever paths its runs are in. Labels are ignored, as CI often uses them for commits.

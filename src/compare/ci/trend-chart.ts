@@ -3,7 +3,7 @@ import { day, moment } from '../../io/moment.ts';
 import { chartOptions, verticalLine } from '../../report/charts/options.ts';
 import type { ChartSpec } from '../../report/charts/view.ts';
 import { lineStyle } from '../../results/values/series.ts';
-import type { FigureWithin } from '../schema.ts';
+import type { FigureWithin } from '../shared/schema.ts';
 import type { Trend } from './trend.ts';
 
 export interface TrendLine {

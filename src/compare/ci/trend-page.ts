@@ -9,7 +9,7 @@ import { drawView, folded, renderFigure, renderTwin, type Shown } from '../../re
 import { sweptLabel } from '../../results/text/cell-name.ts';
 import { rowLabels, sweepValue } from '../../results/text/row-label.ts';
 import { backendName } from '../../results/text/series-style.ts';
-import { keyOf } from '../cases.ts';
+import { keyOf } from '../shared/cases/cases.ts';
 import { changedScenarios, changesSinceFirst, type LabTrend, type Trend, type TrendPoint } from './trend.ts';
 import { type TrendLine, trendChart } from './trend-chart.ts';
 import { type Transition, transitionsOf } from './trend-steps.ts';

@@ -2,7 +2,7 @@
 import { mean } from '../../stats/mean.ts';
 import { median } from '../../stats/median.ts';
 import { studentP } from '../../stats/student-t.ts';
-import { BETWEEN_RUNS } from '../run-variation.ts';
+import { BETWEEN_RUNS } from '../shared/cases/run-variation.ts';
 import { changeOf, type TrendPoint } from './trend.ts';
 
 /** A smaller change is not worth locating. */

@@ -3,15 +3,15 @@
 import { shortDuration } from '../../io/quantity.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { differInDistance, reportedRoundTrips } from '../../results/values/trials-at-distance.ts';
-import { byStart } from '../by-start.ts';
-import { rankedFigure } from '../case-text.ts';
-import { keyOf } from '../cases.ts';
-import { sidesAtCommonDistance } from '../common-distance.ts';
-import { labLabel } from '../lab-label.ts';
-import { changedConditions } from '../machine-facts.ts';
-import { sideTitles } from '../names.ts';
-import { differInScenario } from '../other-code.ts';
-import type { LoadedRun, Side } from '../read-sides.ts';
+import { keyOf } from '../shared/cases/cases.ts';
+import { differInScenario } from '../shared/cases/other-code.ts';
+import { byStart } from '../shared/runs/by-start.ts';
+import { sidesAtCommonDistance } from '../shared/runs/common-distance.ts';
+import { labLabel } from '../shared/runs/lab-label.ts';
+import { changedConditions } from '../shared/runs/machine-facts.ts';
+import type { LoadedRun, Side } from '../shared/runs/read-sides.ts';
+import { sideTitles } from '../shared/runs/side-names.ts';
+import { rankedFigure } from '../shared/tables/case-text.ts';
 import { type CaseTime, caseTimes } from './case-times.ts';
 
 /** A lab at one step. */

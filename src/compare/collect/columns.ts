@@ -2,10 +2,10 @@
 import { counted } from '../../io/counted.ts';
 import { paramText } from '../../results/text/param-text.ts';
 import { BASIC_COST_IDS, BASIC_COSTS, type BasicCostId } from '../../results/values/basic-costs.ts';
-import { type MainCandidate, mostParallel, mostSuitable } from '../main-case.ts';
-import type { KeyRow } from '../schema.ts';
-import { differingParams } from '../setup-notes.ts';
-import { unequalWorkIn, type Work, withoutCalibrated } from '../workloads.ts';
+import { type MainCandidate, mostParallel, mostSuitable } from '../shared/cases/main-case.ts';
+import { differingParams } from '../shared/cases/setup-notes.ts';
+import { unequalWorkIn, type Work, withoutCalibrated } from '../shared/cases/workloads.ts';
+import type { KeyRow } from '../shared/schema.ts';
 import type { Machine } from './collection.ts';
 import { type Timing, timeNs } from './timings.ts';
 import { withUnusualCode } from './unusual-code.ts';

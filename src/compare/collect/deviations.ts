@@ -1,7 +1,7 @@
 /** How far each machine's time in a column of the summary is from those of similar machines. */
 import { BASIC_COSTS } from '../../results/values/basic-costs.ts';
 import { median } from '../../stats/median.ts';
-import { BETWEEN_RUNS } from '../run-variation.ts';
+import { BETWEEN_RUNS } from '../shared/cases/run-variation.ts';
 import type { Machine } from './collection.ts';
 import type { Column } from './columns.ts';
 import { fencesOf } from './fences.ts';

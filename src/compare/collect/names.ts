@@ -1,8 +1,8 @@
 /** The names of a collection's machines, and of their kinds. */
 import { counted } from '../../io/counted.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { cpuName, distinctCpuNames } from '../machines.ts';
-import { distinctNames } from '../names.ts';
+import { cpuName, distinctCpuNames } from '../shared/runs/machine-identity.ts';
+import { distinctNames } from '../shared/runs/side-names.ts';
 
 /** What a collection knows about one of its machines. */
 interface Machine {

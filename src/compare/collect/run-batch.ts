@@ -1,8 +1,8 @@
 /** Holds runs back until the other runs of their machine are read, so that those at its usual distance between the CPUs count. */
 import type { LabResult } from '../../results/format/schema.ts';
 import { reportedRoundTrips } from '../../results/values/trials-at-distance.ts';
-import { runsAt } from '../common-distance.ts';
-import { labLabel } from '../lab-label.ts';
+import { runsAt } from '../shared/runs/common-distance.ts';
+import { labLabel } from '../shared/runs/lab-label.ts';
 import { rowKey } from './collection.ts';
 import type { Origin } from './students.ts';
 

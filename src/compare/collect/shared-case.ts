@@ -4,7 +4,7 @@ import type { Cell } from '../../results/format/schema.ts';
 import { type CpuUse, worded } from '../../results/text/thread-wording.ts';
 import { threadsOf } from '../../results/values/case-roles.ts';
 import { cpusOf } from '../../results/values/usable-cpus.ts';
-import { type Case, cpuUseOf, isOversubscribed, type Occurrence } from '../cases.ts';
+import { type Case, cpuUseOf, isOversubscribed, type Occurrence } from '../shared/cases/cases.ts';
 
 export class SharedCase {
   /** Without trials, and without the label and the parameters in which machines differ. */

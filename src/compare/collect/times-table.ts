@@ -1,7 +1,7 @@
 /** The table with each machine's times, for the page and the terminal. */
 import { duration } from '../../io/quantity.ts';
 import { type ColumnValues, type ShownTable, tableFromColumns } from '../../results/values/shown-table.ts';
-import { DIFFERS_MARK } from '../speed-table.ts';
+import { DIFFERS_MARK } from '../shared/tables/speed-table.ts';
 import type { Machine } from './collection.ts';
 import type { Column } from './columns.ts';
 import type { ColumnGroup } from './summary.ts';

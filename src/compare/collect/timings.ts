@@ -7,12 +7,12 @@ import { type BasicCostId, basicCostsOf, similarCost } from '../../results/value
 import { acrossRuns } from '../../results/values/case-value.ts';
 import { SCENARIO_LAB } from '../../results/values/function-views.ts';
 import { nsPerOp } from '../../results/values/value.ts';
-import { type Case, isOversubscribed, keyOf } from '../cases.ts';
-import { labLabel } from '../lab-label.ts';
-import { placementLabel, type Suitability, suitabilityOf } from '../main-case.ts';
-import { recommendedCells } from '../overview.ts';
-import { sweepKey } from '../thread-sweeps.ts';
-import { type Work, workOf } from '../workloads.ts';
+import { type Case, isOversubscribed, keyOf } from '../shared/cases/cases.ts';
+import { recommendedCells } from '../shared/cases/lab-means.ts';
+import { placementLabel, type Suitability, suitabilityOf } from '../shared/cases/main-case.ts';
+import { sweepKey } from '../shared/cases/thread-sweeps.ts';
+import { type Work, workOf } from '../shared/cases/workloads.ts';
+import { labLabel } from '../shared/runs/lab-label.ts';
 import type { CellFigures } from './figures.ts';
 import { withoutSamples } from './shared-case.ts';
 import { codeOf } from './unusual-code.ts';

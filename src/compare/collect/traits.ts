@@ -1,6 +1,6 @@
 /** What may explain why a machine differs from others: its conditions during the run first, then the machine itself. */
 import type { LabResult } from '../../results/format/schema.ts';
-import { cpuName } from '../machines.ts';
+import { cpuName } from '../shared/runs/machine-identity.ts';
 
 /** Short texts by key. Machines of equal keys have the trait in common; the texts may hold figures. */
 export type Traits = ReadonlyMap<string, string>;

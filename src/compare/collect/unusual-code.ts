@@ -1,5 +1,5 @@
 import type { Cell, LabResult } from '../../results/format/schema.ts';
-import { type CaseCode, caseCode, isSameCode } from '../code-identity.ts';
+import { type CaseCode, caseCode, isSameCode } from '../shared/cases/code-identity.ts';
 
 /** Returns the hashes of the cells as JSON, which a set can hold, or `null` in files without them. */
 export function codeOf(cells: readonly Cell[], record: LabResult): string | null {

@@ -10,7 +10,7 @@ import { moment } from '../../io/moment.ts';
 import { writePage } from '../../io/write-page.ts';
 import { reportPath } from '../../report/page/write-report.ts';
 import { commonRoot } from '../collect/paths.ts';
-import { distinctNames } from '../names.ts';
+import { distinctNames } from '../shared/runs/side-names.ts';
 import type { Digest } from './digest.ts';
 import { CONTENTS_ID, type Contents, readFolder } from './read-folder.ts';
 

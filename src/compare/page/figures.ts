@@ -4,8 +4,8 @@ import { drawCurves } from '../../report/page/curves.ts';
 import { renderFigure, type Shown } from '../../report/page/section.ts';
 import { seriesName } from '../../report/page/table.ts';
 import { roundTripPhrase } from '../../results/text/distance-text.ts';
-import type { LabComparison } from '../schema.ts';
-import type { ShownCurves } from '../shown-curves.ts';
+import type { ShownCurves } from '../files/shown-curves.ts';
+import type { LabComparison } from '../shared/schema.ts';
 
 /** Collects the charts of a page. The browser draws them all: pictures of a hundred charts would take seconds. */
 export class Figures {

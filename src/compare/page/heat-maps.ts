@@ -4,8 +4,8 @@ import { heatChart, stepsOf } from '../../report/charts/heat-chart.ts';
 import type { ViewResult } from '../../report/charts/view.ts';
 import { orderCpus } from '../../results/values/cpu-order.ts';
 import { pairsAcrossRuns, shownTour } from '../../results/values/pair-matrix.ts';
-import type { LabComparison } from '../schema.ts';
-import type { ComparedSection } from '../sections.ts';
+import type { ComparedSection } from '../shared/cases/sections.ts';
+import type { LabComparison } from '../shared/schema.ts';
 
 /** About square where two stand side by side. */
 const MAX_HEIGHT_PX = 520;

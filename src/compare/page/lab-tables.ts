@@ -7,10 +7,10 @@ import { shadedTable } from '../../report/scoreboard/shaded-table.ts';
 import { type ShownTable, withIntervals } from '../../results/values/shown-table.ts';
 import { summarize } from '../../results/values/summary.ts';
 import { workloadsOf } from '../../results/values/workloads.ts';
-import type { ComparedLab } from '../layouts.ts';
-import type { LabComparison } from '../schema.ts';
-import { withUnbrokenNames } from '../unbroken-names.ts';
-import { sideLabel } from '../words.ts';
+import type { ComparedLab } from '../machines/layouts.ts';
+import type { LabComparison } from '../shared/schema.ts';
+import { withUnbrokenNames } from '../shared/tables/unbroken-names.ts';
+import { sideLabel } from '../shared/words.ts';
 
 /** With more machines, the table of winners stands alone. */
 const MAX_SHADED_MACHINES = 4;

@@ -1,5 +1,5 @@
 /** The contended cases of the gallery's real machines, each with a model of its machine at one distance between the CPUs. */
-import { hasOwnRun, referenceNames, referenceSide } from '../../compare/reference-runs.ts';
+import { hasOwnRun, referenceNames, referenceSide } from '../../compare/shared/runs/reference-runs.ts';
 import { isControl } from '../../results/caveats/ranking-rule.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
 import { atDistance, roundTripsOf } from '../../results/values/trials-at-distance.ts';

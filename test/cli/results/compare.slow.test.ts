@@ -3,7 +3,7 @@
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { labComparison } from '../../../src/compare/schema.ts';
+import { labComparison } from '../../../src/compare/shared/schema.ts';
 import { PROJECT } from '../../../src/io/paths.mjs';
 import { SCHEMA_VERSION } from '../../../src/results/format/schema.ts';
 import { type SeriesPlan, seriesRun } from '../../compare/series.ts';

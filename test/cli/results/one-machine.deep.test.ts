@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { referenceNames, referenceSide } from '../../../src/compare/reference-runs.ts';
+import { referenceNames, referenceSide } from '../../../src/compare/shared/runs/reference-runs.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { callAll } from '../calls.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compareSides } from '../../../src/compare/compare.ts';
+import { compareSides } from '../../../src/compare/shared/compare-cases.ts';
 import type { Variant } from '../../../src/lab/function/protocol.ts';
 import { CannotMeasure } from '../../../src/lab/harness/errors.ts';
 import { renderPage } from '../../../src/report/page/page.ts';

@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { compareSides } from '../../../src/compare/compare.ts';
-import { withFunctionCases } from '../../../src/compare/function-cases.ts';
+import { compareSides } from '../../../src/compare/shared/compare-cases.ts';
+import { withFunctionCases } from '../../../src/compare/shared/runs/function-cases.ts';
 import { Warmup } from '../../../src/lab/measure/warm-up.ts';
 import { warmupPlan } from '../../../src/lab/plan/warm-up-plan.ts';
 import { shownSummaries } from '../../../src/report/charts/shown-summaries.ts';

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { collect } from '../../../src/compare/collect/collect.ts';
-import { readSides } from '../../../src/compare/read-sides.ts';
+import { readSides } from '../../../src/compare/shared/runs/read-sides.ts';
 import { readResult, readResults } from '../../../src/results/format/read-result.ts';
 import { suiteJsonSchema } from '../../../src/results/format/suite-result.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';

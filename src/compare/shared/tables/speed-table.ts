@@ -1,0 +1,189 @@
+/** Tables with each side's values, and its speedups over one of the sides. */
+
+import { CI, shortTimes } from '../../../io/quantity.ts';
+import type { TableValue } from '../../../results/format/schema.ts';
+import { withDetails } from '../../../results/text/row-label.ts';
+import {
+  type ColumnValues,
+  type RowName,
+  type ShownRow,
+  type ShownTable,
+  type ShownValue,
+  type TableNotes,
+  tableFromColumns,
+} from '../../../results/values/shown-table.ts';
+import { sum } from '../../../stats/sum.ts';
+import type { Occurrence } from '../cases/cases.ts';
+import { type Context, doubtOf, intervalLabel, leadIn } from '../cases/leads.ts';
+import { betweenSides, MIN_RUNS_FOR_VARIANCE } from '../cases/run-variation.ts';
+import type { FigureWithin, KeyRow } from '../schema.ts';
+
+/** Marks a row or a time that says little about the machines. */
+export const DIFFERS_MARK = '*';
+export const RANGES_NOTE = 'The ranges are 95 % confidence intervals.';
+
+/** `loop` is for versions on one machine, whose algorithms are meant to differ. */
+export type Difference = KeyRow['differs'] | 'loop';
+
+const DIFFERENCE_NAMES = {
+  code: 'versions of this algorithm or benchmark',
+  parameters: 'parameters',
+  loop: 'benchmark loops',
+};
+
+/** One piece of work on every side. */
+export interface SpeedRow extends RowName {
+  /** Its name without marks, for sentences and files. */
+  readonly label: string;
+  /** Set if the row is a point of a curve by thread count. */
+  readonly threads?: number | undefined;
+  /** `null`: the side has no measurement. */
+  readonly bySide: readonly (ShownValue | null)[];
+  /** The runs behind each side's value. */
+  readonly runs: readonly (readonly Occurrence[])[];
+  /** What differs between the sides besides the subject of the comparison. The row's name then has a mark. */
+  readonly differs?: Difference;
+  /** Absent unless two sides have a time for equal work. */
+  readonly lead?: KeyRow | undefined;
+}
+
+export interface SpeedTable extends ShownTable {
+  /** The side to which the speedups refer. */
+  readonly reference: number;
+  /** Each side's speedup is absent if it has none, and for the reference itself. */
+  readonly rows: readonly (ShownRow & SpeedRow & { readonly speedups: readonly (FigureWithin | undefined)[] })[];
+}
+
+export function sideColumns<Row>(
+  { sides }: Pick<Context, 'sides'>,
+  rows: readonly Row[],
+  valueIn: (row: Row, side: number) => ShownValue | null,
+): ColumnValues[] {
+  return sides.map(({ title }, side) => ({ head: title, series: side, values: rows.map((row) => valueIn(row, side)) }));
+}
+
+export function speedTable(
+  title: string,
+  rows: readonly SpeedRow[],
+  context: Context,
+  { notes = [], background = [] }: TableNotes = {},
+): SpeedTable {
+  const { sides } = context;
+  const reference = Math.max(
+    0,
+    sides.findIndex(({ name }) => name === context.relativeTo),
+  );
+  const pairs = rows.map(({ lead }) => sides.map((_, side) => lead && betweenSides(lead, side, reference)));
+  const speedupColumns = sides.flatMap((own, side): ColumnValues[] => {
+    if (pairs.every((ofRow) => ofRow[side] === undefined)) return [];
+    const values = pairs.map((ofRow) => speedupValue(ofRow[side], side, reference, context));
+    return [{ head: `${own.title}’s speedup`, detail: `over ${sides[reference].title}`, values }];
+  });
+  const judged = pairs.flat().flatMap((pair) => pair ?? []);
+  const onScreen = pairs.flatMap((ofRow, at) => (rows[at].isInReportOnly ? [] : ofRow.flatMap((pair) => pair ?? [])));
+  const columns = [...sideColumns(context, rows, ({ bySide }, side) => bySide[side]), ...speedupColumns];
+  const named = rows.map((row, at) => ({
+    ...row,
+    speedups: pairs[at].map((pair, side) =>
+      pair?.isInOtherPhase ? undefined : pair && speedupIn(pair, side, reference),
+    ),
+  }));
+  const table = tableFromColumns(title, named, columns, {
+    notes: [...notes, ...speedupNotes(onScreen, reference, context)],
+    background: [
+      ...speedupNotes(judged, reference, context),
+      ...intervalNotes(rows, judged),
+      ...leadRules(judged, context),
+      ...background,
+    ],
+  });
+  return { ...table, reference };
+}
+
+/** Returns the side to which speedups refer: the user's own, or else the slowest of those that have the most times. */
+export function referenceSideOf(leads: readonly KeyRow[], sides: Context['sides']): number {
+  const own = sides.findIndex(({ isOwn }, side) => isOwn && leads.some(({ speed }) => speed[side]));
+  if (own >= 0) return own;
+  const candidates = sides.map((_, side) => {
+    const logSpeeds = leads.flatMap(({ speed }) => (speed[side] ? Math.log(speed[side].estimate) : []));
+    return { side, times: logSpeeds.length, logSpeed: sum(logSpeeds) };
+  });
+  return candidates.sort((a, b) => b.times - a.times || a.logSpeed - b.logSpeed || b.side - a.side)[0].side;
+}
+
+/** @param pair - one of its two sides has the speed 1, without a confidence interval. */
+function speedupIn({ speed }: KeyRow, side: number, reference: number): FigureWithin {
+  const [own, other] = [speed[side], speed[reference]] as FigureWithin[];
+  if (own.low !== null || other.low === null || other.high === null)
+    return { ...own, estimate: own.estimate / other.estimate };
+  return { estimate: 1 / other.estimate, low: 1 / other.high, high: 1 / other.low };
+}
+
+function doubtIn(pair: KeyRow, context: Context): string | null {
+  return doubtOf(pair, leadIn(pair, context).fast, context);
+}
+
+function speedupValue(pair: KeyRow | undefined, side: number, reference: number, context: Context): ShownValue {
+  if (pair === undefined) return { text: '' };
+  if (pair.isInOtherPhase) return { text: 'no verdict', tone: 'quiet' };
+  const { estimate, fast, isClear } = leadIn(pair, context);
+  const figure: TableValue = { ...speedupIn(pair, side, reference), cells: [], quantity: 'speed', unit: 'x' };
+  const text = shortTimes(fast === side ? estimate : 1 / estimate) + (doubtIn(pair, context) === null ? '' : '?');
+  return { text, figure, tone: isClear ? undefined : 'quiet' };
+}
+
+function speedupNotes(pairs: readonly KeyRow[], reference: number, context: Context): string[] {
+  const { sides } = context;
+  const hasDoubt = pairs.some((pair) => !pair.isInOtherPhase && doubtIn(pair, context) !== null);
+  const notes = [
+    sides.length > 2 && pairs.length > 0 && `The speedups are relative to ${sides[reference].title}.`,
+    hasDoubt && '? marks a difference that may not be real.',
+  ];
+  return notes.filter((note) => note !== false);
+}
+
+function intervalNotes(rows: readonly SpeedRow[], pairs: readonly KeyRow[]): string[] {
+  const bounded = rows.flatMap(({ bySide, runs }) => runs.filter((_, side) => bySide[side]?.figure?.low != null));
+  const hasSpeedupRange = pairs.some(({ speed }) => speed.some((own) => own?.low != null));
+  const notes = [
+    (bounded.length > 0 || hasSpeedupRange) && RANGES_NOTE,
+    bounded.some(({ length }) => length === 1) && 'The interval of a single run’s value holds only within that run.',
+  ];
+  return notes.filter((note) => note !== false);
+}
+
+/** Says how the speedups are judged. */
+function leadRules(pairs: readonly KeyRow[], context: Context): string[] {
+  const judged = pairs.filter((pair) => !pair.isInOtherPhase).map((pair) => leadIn(pair, context));
+  const doubts = new Set(judged.flatMap(({ row }) => doubtIn(row, context) ?? []));
+  const labels = new Set(judged.flatMap(({ row, fast, low }) => (low ? intervalLabel(row, fast) : [])));
+  const isAssumed = [...labels].some((label) => label !== CI);
+  const assumption = isAssumed ? `, which is assumed with fewer than ${MIN_RUNS_FOR_VARIANCE} runs` : '';
+  const sentences = [
+    labels.size > 0 && `A speedup’s interval includes the variation between runs${assumption}.`,
+    doubts.size > 0 && `Here, ? stands for “${[...doubts].join('” or “')}”.`,
+    judged.length < pairs.length && 'No verdict: the core-to-core round trip was unlike that in the rest of the suite.',
+  ];
+  return sentences.filter((sentence) => sentence !== false);
+}
+
+export function markedName(name: string, row: Pick<SpeedRow, 'differs'> | undefined): string {
+  return row?.differs ? `${name} ${DIFFERS_MARK}` : name;
+}
+
+export function differenceLegend(differences: readonly Difference[]): string[] {
+  const kinds = [...new Set(differences)].filter((kind) => kind !== undefined);
+  const names = kinds.map((kind) => DIFFERENCE_NAMES[kind]);
+  return kinds.length > 0 ? [`${DIFFERS_MARK} The runs used different ${names.join(' or ')}.`] : [];
+}
+
+/** Returns `2 vs. 64 threads` if the sides differ in that, in the order of their columns. */
+export function differingThreads(counts: readonly (number | undefined)[]): string | undefined {
+  const known = counts.filter((count) => count !== undefined);
+  return new Set(known).size > 1 ? `${known.join(' vs. ')} threads` : undefined;
+}
+
+export function withThreadCounts(name: string, counts: readonly (number | undefined)[]): string {
+  const text = differingThreads(counts);
+  return withDetails(name, text === undefined ? [] : [text]);
+}
