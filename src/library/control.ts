@@ -6,7 +6,7 @@ import { LINE_WORDS } from '../atomics/layout.ts';
 import type { i32, Words } from '../contract.ts';
 
 /** Increment it with any change to the layout or the meaning of shared words, those of the algorithms included. */
-export const LAYOUT_VERSION: i32 = 6;
+export const LAYOUT_VERSION: i32 = 7;
 
 // The first cache line is read by every call and written only by calls that wait.
 
@@ -22,11 +22,13 @@ export const LAPSED: i32 = 6;
 /** The ticket that the object is reserved for, or 0, and when that reservation expires (ticket.ts). */
 export const RESERVED: i32 = 7;
 export const EXPIRES: i32 = 8;
-/** The event on which the senders of a full queue back off, and when the latest backoff ends (backoff.ts). */
+/** The event on which the senders of a full queue back off, and when the latest backoff ends (sender-backoff.ts). */
 export const HALF_EMPTY: i32 = 10;
 export const BACKOFF_ENDS: i32 = 12;
 /** Whether a push that has raced with `close` is accepted (seal.ts). */
 export const SEAL: i32 = 13;
+/** The event on which receivers sleep during `maxDelayMs`: the queue is full or closed (receiver-delay.ts). */
+export const OVERDUE: i32 = 14;
 
 export const NEXT_TICKET: i32 = LINE_WORDS;
 /** When a receiver last made room while a sender was backing off. */

@@ -11,7 +11,7 @@ import { HANDLES } from './all-scenarios.ts';
 const PATTERNS: Readonly<Record<string, RegExp>> = {
   'wake-up': /^(signal(?!Of)\w*|notify\d*|wake\w*|Atomics\.notify|interrupt\d*)\(/,
   'check for waiters': /^isAwaited\d*\(/,
-  'pass-on of a wake-up': /^(wait\d*\.(woken|yield)|suspendSleepers)\(\)$/,
+  'pass-on of a wake-up': /^(wait\d*\.(woken\(.*|yield\()|suspendSleepers\()\)$/,
   'closed check': /^(this\.closed$|isClosed\d*\(|isFinal\d*\()/,
   'publication of withheld items': /^(publish\d*\(\)$|publishLater\d*\(|this\.(flush|publish)\()/,
   'recovery after an exit': /^recover\d*\(/,

@@ -7,6 +7,7 @@ import { endpointLayout } from '../queues/endpoints.ts';
 import { lineOf } from '../queues/in-flight.ts';
 import { isSealed } from '../queues/seal.ts';
 import type { Layout, SharedData } from '../shared.ts';
+import type { ReceiverDelay } from '../waiting/receiver-delay.ts';
 import { REASON_WORDS } from './abort-reason.ts';
 import { beginSend, endSend, isRoomAwaited } from './channel-kernel.ts';
 import { FORM_WORDS, type Records } from './message-records.ts';
@@ -36,6 +37,7 @@ export interface ChannelParts {
   readonly consumers: number;
   /** Whether the messages have declared fields. */
   readonly hasFields: boolean;
+  readonly delay: ReceiverDelay;
 }
 
 /** The functions of record-kernel.ts, compiled if they can be. */

@@ -8,7 +8,7 @@
 import type { i32, Words } from '../../contract.ts';
 import { READY, ROOM } from '../control.ts';
 import { lineOf } from '../queues/in-flight.ts';
-import type { Backoff } from '../waiting/backoff.ts';
+import type { SenderBackoff } from '../waiting/sender-backoff.ts';
 import { signal } from '../waiting/spin.ts';
 import { BUSY, type ChannelParts, RECORD, sharedWordsOf } from './channel-layout.ts';
 import { BATCH } from './messages.ts';
@@ -32,12 +32,12 @@ export class Receiver {
   declare private readonly shared: Words;
   /** RECEIVED as a word of the control block. */
   declare private readonly received: i32;
-  declare private readonly backoff: Backoff;
+  declare private readonly backoff: SenderBackoff;
   readonly #takeSeat: () => i32;
   /** This thread's number among the receivers; -1: none yet. */
   #seat: i32 = -1;
 
-  constructor(parts: ChannelParts, backoff: Backoff, takeSeat: () => i32) {
+  constructor(parts: ChannelParts, backoff: SenderBackoff, takeSeat: () => i32) {
     this.parts = parts;
     this.at = parts.words.byteOffset;
     this.controlAt = parts.control.byteOffset;
@@ -83,14 +83,16 @@ export class Receiver {
   /** @param read - gets the oldest record. */
   #take<A, R>(read: (payload: i32, argument: A) => R, argument: A): Taken<R> {
     if (this.#seat < 0) this.#seat = this.#takeSeat();
-    const { ring, calls, controlCalls, words, control, consumers } = this.parts;
+    const { ring, calls, controlCalls, words, control, consumers, delay } = this.parts;
     if (consumers > 1 && ring.size(words) === 0) return undefined;
     if (consumers > 1 && !this.#lock()) return LOCKED;
     const record = this.#recordOf(this.#seat);
     control[record] = BUSY; // plain: this thread's own, until it has ended
     try {
       const payload = calls.peekRecord(this.at, this.controlAt);
-      return payload < 0 ? undefined : read.call(this, payload, argument);
+      if (payload < 0) return undefined;
+      delay.hasReceived = true;
+      return read.call(this, payload, argument);
     } finally {
       control[record] = 0; // plain: as above
       if (consumers > 1 && this.#unlock()) signal(control, READY);

@@ -53,6 +53,7 @@ export class Sender {
       if (needsFollowUp && (isWritten || isClosed(control))) signal(control, READY);
     }
     if (needsFollowUp && isWritten && this.#isMissed()) throw this.#rejection();
+    if (!isWritten) this.parts.delay.cutShort();
     return isWritten;
   }
 

@@ -9,15 +9,15 @@ import { typeError } from '../memory/errors.ts';
 import { requireWhole } from '../memory/whole-number.ts';
 import { requireOptions } from '../options.ts';
 import { drain, END, type End } from '../queues/drain.ts';
-import { CONSUMERS, PRODUCERS, type QueueOptions, withCloseRule } from '../queues/endpoints.ts';
+import { CONSUMERS, PRODUCERS, QUEUE_OPTIONS, type QueueOptions, withQueueOptions } from '../queues/endpoints.ts';
 import { describe, type Fields, parseFields, type RecordOf } from '../queues/fields.ts';
 import type { Source } from '../queues/selection.ts';
 import { createData } from '../shared.ts';
 import { isThenable } from '../thenable.ts';
 import { nowMs } from '../threads/host.ts';
-import { Backoff } from '../waiting/backoff.ts';
 import { type AwaitOptions, type Cancel, progressOf, requireTimeout, signalOf } from '../waiting/limits.ts';
 import { type ItemWriter, putItem } from '../waiting/put-item.ts';
+import { SenderBackoff } from '../waiting/sender-backoff.ts';
 import { MAX_BYPASSES } from '../waiting/ticket.ts';
 import type { Attempt } from '../waiting/wait.ts';
 import { type PutAttempt, Waiters } from '../waiting/waiters.ts';
@@ -88,7 +88,7 @@ export function channel<const F extends Fields>(options: ChannelOptions & { read
  */
 export function channel<T = unknown>(options?: ChannelOptions): Channel<T>;
 export function channel(options: ChannelOptions = {}): Channel {
-  requireOptions('channel', options, 'capacity', 'producers', 'consumers', 'type', 'requireClose');
+  requireOptions('channel', options, 'capacity', 'producers', 'consumers', 'type', ...QUEUE_OPTIONS);
   const { capacity = 2 ** 20, producers = 1, consumers = 1 } = options;
   requireWhole('producers', producers, 1, 2 ** 16);
   requireWhole('consumers', consumers, 1, 2 ** 16);
@@ -99,7 +99,7 @@ export function channel(options: ChannelOptions = {}): Channel {
     ...channelLayout(producers, consumers),
     create: (spare) => createRing(spec, Math.max(64, 2 ** Math.ceil(Math.log2(capacity))), 1, spare),
   });
-  return new Channel(withCloseRule({ ...data, producers, consumers, type }, options));
+  return new Channel(withQueueOptions({ ...data, producers, consumers, type }, options));
 }
 
 /**
@@ -120,8 +120,9 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
     producers: this.producers,
     consumers: this.consumers,
     hasFields: this.type !== undefined,
+    delay: this.delay,
   };
-  readonly #backoff = new Backoff(this.control, () => this.size <= 4 * this.#records.maxBytes);
+  readonly #backoff = new SenderBackoff(this.control, () => this.size <= 4 * this.#records.maxBytes);
   readonly #sender = new Sender(
     this.#parts,
     () => this.enter(PRODUCERS),
@@ -136,6 +137,7 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
   });
   readonly #receives = new Waiters(this, READY, {
     pollsLong: 'for-answers',
+    backoff: this.delay,
     ...(this.consumers > 1 && { mayOthersProceed: () => this.size > 0 || this.closed }),
   });
   /** Of calls that wait only for the receivers' lock. */

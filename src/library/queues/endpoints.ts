@@ -5,12 +5,13 @@ import { LINE_WORDS } from '../../atomics/layout.ts';
 import type { i32, SubjectSpec } from '../../contract.ts';
 import type { Algorithm } from '../algorithm.ts';
 import { BROKEN, CLOSED, HALF_EMPTY, PRODUCERS_LEFT, READY, ROOM } from '../control.ts';
-import { codedError, typeError } from '../memory/errors.ts';
+import { codedError, rangeError, typeError } from '../memory/errors.ts';
 import { quoted } from '../memory/quoted.ts';
 import { type Layout, leaveLast, MEMBERS, Shared, type SharedData } from '../shared.ts';
 import { type Departure, holdsOf } from '../threads/seats.ts';
 import { hasFailed } from '../threads/threads.ts';
 import { publish } from '../waiting/publish.ts';
+import { ReceiverDelay } from '../waiting/receiver-delay.ts';
 import { signal } from '../waiting/spin.ts';
 import { Closed } from './closed.ts';
 import { END, type End } from './drain.ts';
@@ -24,8 +25,15 @@ export const [PRODUCERS, CONSUMERS] = [1, 2];
 const [IS_PRODUCER, HAS_TAKEN_PART] = [0, 1];
 /** Values of BROKEN. */
 const [TORN, UNCLOSED] = [1, 2];
+/** The longest timer of Node.js. */
+const MAX_DELAY_MS = 2 ** 31 - 1;
 
 export interface QueueOptions {
+  /**
+   * How many milliseconds an item may wait, so that several share one wake-up of the consumer. A value of 1 saves most of the
+   * CPU time of a steady stream. Do not use it for requests that await a reply. Default: 0.
+   */
+  readonly maxDelayMs?: number | undefined;
   /**
    * Make it an error if all `producers` end without `close()`: the queue then closes, and consumers throw after the last item.
    * Default: false, so that further producers can follow at any time.
@@ -38,16 +46,29 @@ export interface QueueOptions {
 }
 
 interface QueueData extends SharedData {
+  readonly maxDelayMs?: number;
   readonly requiresClose?: true;
   /** Only with `requireClose: 'strict'`: the thread that has created the queue. Every other one is presumed to be a producer. */
   readonly strictOwner?: number;
 }
 
-/** Stores the option `requireClose` in a new queue. */
-export function withCloseRule<Data extends SharedData & { producers: number }>(
+/** The names of `QueueOptions`. */
+export const QUEUE_OPTIONS: readonly string[] = ['maxDelayMs', 'requireClose'];
+
+/** Stores the options that rings and channels share in a new queue. */
+export function withQueueOptions<Data extends SharedData & { producers: number }>(
   data: Data,
   options: QueueOptions,
 ): Data {
+  const { maxDelayMs = 0 } = options;
+  if (!(typeof maxDelayMs === 'number' && maxDelayMs >= 0 && maxDelayMs <= MAX_DELAY_MS))
+    throw rangeError(
+      `Expected maxDelayMs to be a number from 0 to ${MAX_DELAY_MS}, found ${quoted(maxDelayMs)}: pass the milliseconds that an item may wait, such as 1.`,
+    );
+  return withCloseRule({ ...data, maxDelayMs }, options);
+}
+
+function withCloseRule<Data extends SharedData & { producers: number }>(data: Data, options: QueueOptions): Data {
   const { requireClose = false } = options;
   if (typeof requireClose !== 'boolean' && requireClose !== 'strict')
     throw typeError(`Expected requireClose to be 'strict', true or false, found ${quoted(requireClose)}.`);
@@ -64,11 +85,17 @@ export function endpointLayout(producers: number, consumers: number): Layout {
 export abstract class Endpoints<Spec extends SubjectSpec> extends Shared<Spec> {
   abstract readonly producers: number;
   abstract readonly consumers: number;
+  abstract readonly size: number;
+  /** How many milliseconds an item may wait for a wake-up of its consumer. */
+  readonly maxDelayMs: number;
+  readonly #delay: ReceiverDelay;
   declare protected readonly requiresClose?: true;
   declare protected readonly strictOwner?: number;
 
   protected constructor(data: QueueData, chosen?: Algorithm<Spec>) {
     super(data, chosen);
+    this.maxDelayMs = data.maxDelayMs ?? 0;
+    this.#delay = new ReceiverDelay(this.control, this.maxDelayMs, () => !this.closed && !this.mayHideItems());
     if (data.requiresClose) {
       this.requiresClose = true;
       leaveLast(this);
@@ -77,6 +104,15 @@ export abstract class Endpoints<Spec extends SubjectSpec> extends Shared<Spec> {
     this.strictOwner = data.strictOwner;
     // plain: this thread's own, until it has ended
     if (data.strictOwner !== threadId && this.holds[HAS_TAKEN_PART] === 0) this.holds[IS_PRODUCER] = 1;
+  }
+
+  protected get delay(): ReceiverDelay {
+    return this.#delay;
+  }
+
+  /** Whether the queue may hold items for this consumer, although its attempt has failed. */
+  protected mayHideItems(): boolean {
+    return this.size > 0;
   }
 
   override leave(thread: number = threadId): void {
@@ -91,6 +127,7 @@ export abstract class Endpoints<Spec extends SubjectSpec> extends Shared<Spec> {
     signal(this.control, READY);
     signal(this.control, ROOM);
     signal(this.control, HALF_EMPTY);
+    this.#delay.cutShort();
   }
 
   protected override seat(role: number, full: (taken: readonly number[]) => string, keepsPosition?: boolean): i32 {

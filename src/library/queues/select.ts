@@ -70,7 +70,8 @@ function takeAny(cases: Case[]): Taken | undefined {
 function pollAll(cases: Case[]): Taken | undefined {
   publish();
   recover();
-  return hasSleepers() ? undefined : poller.poll(() => takeAny(cases), LONG_SPIN_MS);
+  if (hasSleepers() || cases.some(({ source }) => source.waiters.skipsPolling)) return undefined;
+  return poller.poll(() => takeAny(cases), LONG_SPIN_MS);
 }
 
 function sourceOf(queue: Selectable): Case['source'] {

@@ -92,7 +92,10 @@ export class Selection implements Sleeper {
   }
 
   canEnd(): boolean {
-    return this.#cases.some(({ source, index }) => this.#subscriptions[index] && isInWorker(source.queue));
+    return this.#cases.some(({ source, index }) => {
+      const subscription = this.#subscriptions[index];
+      return subscription && (subscription.isBackingOff || isInWorker(source.queue));
+    });
   }
 
   tick(): void {

@@ -44,6 +44,7 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
   });
   readonly #pops = new Waiters(this, READY, {
     pollsLong: 'for-answers',
+    backoff: this.delay,
     capacity: () => this.#pacedCapacity(),
     // The consumers of a broadcast ring each wait for their own item.
     ...(!this.#isBroadcast && {
@@ -59,7 +60,7 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
     this.consumers = data.consumers;
   }
 
-  abstract get size(): number;
+  abstract override get size(): number;
   abstract tryPush(item: Item): boolean;
   abstract tryPop(): Item | undefined;
   // Each kind of ring has its own: shared ones take half as long again in a program that uses both kinds.
@@ -201,6 +202,11 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
 
   protected source(): Source<Item> {
     return { waiters: this.#pops, take: this.#popOrEnd };
+  }
+
+  /** The size of a broadcast ring is that of its slowest consumer, and no consumer's attempt can fail because of another. */
+  protected override mayHideItems(): boolean {
+    return !this.#isBroadcast && super.mayHideItems();
   }
 
   protected waitersOf(role: number): Waiters {

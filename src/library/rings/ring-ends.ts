@@ -16,6 +16,7 @@ import {
 } from '../queues/in-flight.ts';
 import { isPair, isSealed, isTooLate } from '../queues/seal.ts';
 import { publishLater } from '../waiting/publish.ts';
+import type { ReceiverDelay } from '../waiting/receiver-delay.ts';
 import { polling, signal } from '../waiting/spin.ts';
 import { IN_CALL, type RingCalls, type RingData, ringCalls, stageOf } from './ring-calls.ts';
 
@@ -32,6 +33,7 @@ abstract class RingEnd {
   declare protected readonly withholds: boolean;
   /** Reading the import itself would add a fifteenth to the time of a push and a pop. */
   declare protected readonly polling: typeof polling;
+  declare protected readonly delay: ReceiverDelay;
   readonly #takeSeat: () => i32;
   /** This thread's number in its role; -1: none yet. */
   #seat: i32 = -1;
@@ -43,7 +45,7 @@ abstract class RingEnd {
   /** This thread's line in the control block. */
   protected line: i32 = 0;
 
-  constructor(algorithm: Algorithm<RingSpec>, data: RingData, takeSeat: () => i32) {
+  constructor(algorithm: Algorithm<RingSpec>, data: RingData, delay: ReceiverDelay, takeSeat: () => i32) {
     this.ring = algorithm.spec;
     this.calls = ringCalls(algorithm, data);
     this.words = data.words;
@@ -53,6 +55,7 @@ abstract class RingEnd {
     this.data = data;
     this.withholds = algorithm.spec.publishes === 'several';
     this.polling = polling;
+    this.delay = delay;
     this.#takeSeat = takeSeat;
   }
 
@@ -155,6 +158,7 @@ export class Producer extends RingEnd {
 
   #finish(result: i32): i32 {
     const pushed = result >> 1;
+    if (pushed === 0) this.delay.cutShort();
     return (result & FOLLOW_UP) === 0 ? pushed : this.#followUp(pushed);
   }
 
@@ -177,8 +181,9 @@ export class Consumer extends RingEnd {
   pop(): i32 | undefined {
     if (this.self < 0) this.enter();
     const result = this.calls.pop(this.at, this.controlAt, this.self, this.stageAt);
-    // 2: as in push
-    return result === 2 || this.#finish(result) > 0 ? this.stage[0] : undefined; // plain: this thread's own
+    if (result !== 2 && this.#finish(result) === 0) return undefined; // 2: as in push
+    this.delay.hasReceived = true;
+    return this.stage[0]; // plain: this thread's own
   }
 
   popMany(into: Words): i32 {
@@ -192,6 +197,7 @@ export class Consumer extends RingEnd {
       : endPop(control, isSealed(control) ? 0 : this.ring.popMany(this.words, self, into, 0, count));
     control[this.line + IN_CALL] = 0; // plain: as above
     const popped = this.#finish(result);
+    if (popped > 0) this.delay.hasReceived = true;
     if (isStaged) copyWords(into, 0, this.stage, 0, popped);
     return popped;
   }

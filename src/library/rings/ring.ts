@@ -7,7 +7,14 @@ import { rangeError, typeError } from '../memory/errors.ts';
 import { quoted, typeName } from '../memory/quoted.ts';
 import { requireWhole } from '../memory/whole-number.ts';
 import { requireOptions } from '../options.ts';
-import { CONSUMERS, endpointLayout, PRODUCERS, type QueueOptions, withCloseRule } from '../queues/endpoints.ts';
+import {
+  CONSUMERS,
+  endpointLayout,
+  PRODUCERS,
+  QUEUE_OPTIONS,
+  type QueueOptions,
+  withQueueOptions,
+} from '../queues/endpoints.ts';
 import type { Fields, RecordOf, ScalarType } from '../queues/fields.ts';
 import { REJECTED } from '../queues/in-flight.ts';
 import { createData } from '../shared.ts';
@@ -87,7 +94,7 @@ export function ring(options: RingOptions & Partial<TypedRingOptions> = {}): obj
     'algorithm',
     'type',
     'blockLength',
-    'requireClose',
+    ...QUEUE_OPTIONS,
   );
   if (options.type !== undefined || options.blockLength !== undefined) {
     if (options.algorithm !== undefined)
@@ -113,7 +120,7 @@ export function ring(options: RingOptions & Partial<TypedRingOptions> = {}): obj
     ...endpointLayout(producers, consumers),
     create: (spare) => createRing(spec, slots, consumers, spare + (producers + consumers) * stageWords(slots)),
   });
-  return new Ring(withCloseRule({ ...data, capacity: slots, producers, consumers }, options), asked);
+  return new Ring(withQueueOptions({ ...data, capacity: slots, producers, consumers }, options), asked);
 }
 
 /**
@@ -121,8 +128,8 @@ export function ring(options: RingOptions & Partial<TypedRingOptions> = {}): obj
  * Threads at the same end are not served in any order.
  */
 export class Ring extends RingBase<number, Words> {
-  readonly #producer = new Producer(this.chosen, this, () => this.enter(PRODUCERS));
-  readonly #consumer = new Consumer(this.chosen, this, () => this.enter(CONSUMERS));
+  readonly #producer = new Producer(this.chosen, this, this.delay, () => this.enter(PRODUCERS));
+  readonly #consumer = new Consumer(this.chosen, this, this.delay, () => this.enter(CONSUMERS));
 
   constructor(data: RingData, algorithm: string | RingSpec = data.algorithm) {
     super(data, ringOf(algorithm));

@@ -16,6 +16,7 @@ import { codedError } from '../memory/errors.ts';
 import { clearMark, FOLLOW_UP, lineOf, NO_MARK, REJECTED } from '../queues/in-flight.ts';
 import { isPair, isTooLate } from '../queues/seal.ts';
 import type { Shared } from '../shared.ts';
+import type { ReceiverDelay } from '../waiting/receiver-delay.ts';
 import { polling, signal } from '../waiting/spin.ts';
 import { Waiters } from '../waiting/waiters.ts';
 import type { RingData } from './ring-calls.ts';
@@ -40,6 +41,7 @@ abstract class SlotEnd {
   /** The word of this end's index. */
   declare private readonly own: i32;
   declare protected readonly mask: i32;
+  declare protected readonly delay: ReceiverDelay;
   /** Where this end waits. */
   declare private readonly event: i32;
   /** Present if several threads share this end. */
@@ -57,7 +59,7 @@ abstract class SlotEnd {
   claimed: i32 = 0;
 
   /** @param takeSeat - returns -1 if the thread need not have one. */
-  constructor(data: RingData & Shared, isProducer: boolean, takeSeat: () => i32) {
+  constructor(data: RingData & Shared, delay: ReceiverDelay, isProducer: boolean, takeSeat: () => i32) {
     const { words, control } = data;
     this.calls = compiled(SLOT_KERNEL, data.memory) ?? {
       loadWord: (address, at) => loadWord(address === this.at ? words : control, at),
@@ -71,6 +73,7 @@ abstract class SlotEnd {
     this.controlAt = control.byteOffset;
     this.own = isProducer ? TAIL : HEAD;
     this.mask = data.capacity - 1;
+    this.delay = delay;
     this.event = isProducer ? ROOM : READY;
     this.lockWaiters = (isProducer ? data.producers : data.consumers) > 1 ? new Waiters(data, this.event) : undefined;
     this.#takeSeat = takeSeat;
@@ -194,8 +197,8 @@ abstract class SlotEnd {
 export class SlotProducer extends SlotEnd {
   declare private readonly isPair: boolean;
 
-  constructor(data: RingData & Shared, takeSeat: () => i32) {
-    super(data, true, takeSeat);
+  constructor(data: RingData & Shared, delay: ReceiverDelay, takeSeat: () => i32) {
+    super(data, delay, true, takeSeat);
     this.isPair = isPair(data.producers, data.consumers);
   }
 
@@ -240,14 +243,15 @@ export class SlotProducer extends SlotEnd {
 }
 
 export class SlotConsumer extends SlotEnd {
-  constructor(data: RingData & Shared, takeSeat: () => i32) {
-    super(data, false, takeSeat);
+  constructor(data: RingData & Shared, delay: ReceiverDelay, takeSeat: () => i32) {
+    super(data, delay, false, takeSeat);
   }
 
   /** Frees the first `count` claimed slots, and ends the claim. */
   release(count: i32): void {
     this.position = (this.position + count) | 0;
     const result = this.calls.release(this.at, this.controlAt, this.position);
+    this.delay.hasReceived = true;
     this.endClaim();
     if ((result & FOLLOW_UP) !== 0) signal(this.control, ROOM);
   }

@@ -6,7 +6,7 @@ import { allocateWords } from '../memory/blocks.ts';
 import { codedError, rangeError, typeError } from '../memory/errors.ts';
 import { requireWhole } from '../memory/whole-number.ts';
 import { END, type End } from '../queues/drain.ts';
-import { CONSUMERS, endpointLayout, PRODUCERS, type QueueOptions, withCloseRule } from '../queues/endpoints.ts';
+import { CONSUMERS, endpointLayout, PRODUCERS, type QueueOptions, withQueueOptions } from '../queues/endpoints.ts';
 import { type Fields, parseFields, type ScalarType } from '../queues/fields.ts';
 import { createData } from '../shared.ts';
 import { isThenable } from '../thenable.ts';
@@ -66,7 +66,7 @@ export function typedRing(options: Partial<TypedRingOptions>): TypedRing<unknown
     ...endpointLayout(producers, consumers),
     create: (spare) => allocateWords(SLOTS + Math.ceil((capacity * slotBytes) / 4), spare),
   });
-  return new TypedRing(withCloseRule({ ...data, capacity, producers, consumers, type, blockLength }, options));
+  return new TypedRing(withQueueOptions({ ...data, capacity, producers, consumers, type, blockLength }, options));
 }
 
 function scalarFields(declared: unknown): Fields<ScalarType> {
@@ -97,8 +97,8 @@ export class TypedRing<Item, Batch = BatchOf<Item>> extends RingBase<Item, Batch
   /** The number of elements in a block. Undefined if the items are not blocks. */
   readonly blockLength: number | undefined;
   // A closed ring is the better error if the seat is taken too.
-  readonly #producer = new SlotProducer(this, () => (this.closed ? -1 : this.enter(PRODUCERS)));
-  readonly #consumer = new SlotConsumer(this, () => this.enter(CONSUMERS));
+  readonly #producer = new SlotProducer(this, this.delay, () => (this.closed ? -1 : this.enter(PRODUCERS)));
+  readonly #consumer = new SlotConsumer(this, this.delay, () => this.enter(CONSUMERS));
   readonly #slots: Slots<Item, Batch>;
 
   constructor(data: TypedRingData) {
@@ -160,7 +160,9 @@ export class TypedRing<Item, Batch = BatchOf<Item>> extends RingBase<Item, Batch
   tryReserve(): Slot<Item, Batch> | undefined {
     if (this.producers > 1) throw notInPlace('reserve()', 'producer', 'push()');
     if (this.#producer.claimed === 0) this.#requireOpen(0); // else the forgotten commit is the better error
-    return this.#view(this.#producer, true);
+    const slot = this.#view(this.#producer, true);
+    if (slot === undefined) this.delay.cutShort();
+    return slot;
   }
 
   /** The async form of `reserve`. This thread's later async calls that push or reserve wait until the slot is committed. */
@@ -254,7 +256,7 @@ export class TypedRing<Item, Batch = BatchOf<Item>> extends RingBase<Item, Batch
   protected pushOne(item: Item, isFirstAttempt = false): boolean {
     const producer = this.#producer;
     if (producer.claim(1, isFirstAttempt) === 0) {
-      this.#requireOpen(0);
+      this.#noteFull(0);
       this.#slots.check(item);
       return false;
     }
@@ -287,7 +289,7 @@ export class TypedRing<Item, Batch = BatchOf<Item>> extends RingBase<Item, Batch
     const slots = this.#slots;
     const count = producer.claim(slots.countOf(items) - from, isFirstAttempt);
     if (count === 0) {
-      this.#requireOpen(from);
+      this.#noteFull(from);
       return 0;
     }
     const first = Math.min(count, producer.untilWrap);
@@ -367,6 +369,12 @@ export class TypedRing<Item, Batch = BatchOf<Item>> extends RingBase<Item, Batch
 
   #requireOpen(pushed: number): void {
     if (this.#producer.isClosed) throw this.rejection(pushed);
+  }
+
+  /** For a push that has found no room. */
+  #noteFull(pushed: number): void {
+    this.#requireOpen(pushed);
+    this.delay.cutShort();
   }
 
   #view(end: SlotProducer | SlotConsumer, isProducer: boolean): Slot<Item, Batch> | undefined {

@@ -42,7 +42,8 @@ export class AsyncSleeper implements Sleeper {
   }
 
   canEnd(): boolean {
-    return this.#wait!.isDeferring || isInWorker(this.#object);
+    const wait = this.#wait!;
+    return wait.isDeferring || wait.backoffMs !== undefined || isInWorker(this.#object);
   }
 
   suspend(control: Words): void {

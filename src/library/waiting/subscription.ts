@@ -12,6 +12,8 @@ export interface Subscriber {
 }
 
 export interface Subscription<T> {
+  /** Whether a timer will end the current sleep. */
+  readonly isBackingOff: boolean;
   /** Attempts, if it is this call's turn. After a failure, `onReady` says when to call it again. */
   next(): T | undefined;
   /** Call it once. @param error - of the watchdog, which also ends the calls behind this one. */
@@ -36,6 +38,10 @@ export class TurnSubscription<T> implements Subscription<T>, Queued {
 
   get hasSignal(): boolean {
     return this.#subscriber.hasSignal;
+  }
+
+  get isBackingOff(): boolean {
+    return this.#listener.isBackingOff;
   }
 
   start(): void {

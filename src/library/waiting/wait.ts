@@ -1,7 +1,6 @@
 /** One call that waits. `next` is the waiter's half of the protocol in event.ts, for blocking and async calls alike. */
 import { pause } from '../../atomics/pause.ts';
 import type { i32, Words } from '../../contract.ts';
-import { HALF_EMPTY } from '../control.ts';
 import { recover } from '../shared.ts';
 import type { Backoff } from './backoff.ts';
 import { EXCLUSIVE, prepare, SHARED } from './event.ts';
@@ -25,7 +24,7 @@ export interface Policy extends Pace {
    * ticket, which would cost a cache-line transfer, and defers to every reservation.
    */
   readonly asksForHandoff?: boolean;
-  /** Present if a call may back off. It needs `maxBypasses`: each backoff counts as a wake-up in vain. */
+  /** Present if a call may back off. For `maxBypasses`, each backoff counts as a wake-up in vain. */
   readonly backoff?: Backoff;
   /** Whether a reservation lapses now and then: see ticket.ts. It needs `maxBypasses`. */
   readonly lapses?: boolean;
@@ -67,9 +66,10 @@ export class Wait<T> {
     return this.#ticket?.mustDefer() ?? false;
   }
 
-  /** Whether the next sleep must end after BACKOFF_MS, which counts as being woken. */
-  get isBackingOff(): boolean {
-    return this.word === HALF_EMPTY;
+  /** Present if the next sleep is a backoff: it must end after this time, which counts as being woken. */
+  get backoffMs(): number | undefined {
+    const { backoff } = this.#policy;
+    return this.word === backoff?.event ? backoff.durationMs : undefined;
   }
 
   /**
@@ -96,18 +96,18 @@ export class Wait<T> {
     const isExclusive = isBlocking && this.#policy.mayOthersProceed && !this.#ticket?.hasReserved;
     const kind = isExclusive ? EXCLUSIVE : SHARED;
     const backoffEpoch = this.#beginBackoff();
-    this.word = backoffEpoch === undefined ? this.#event + kind : HALF_EMPTY;
+    this.word = backoffEpoch === undefined ? this.#event + kind : this.#policy.backoff!.event;
     this.epoch = backoffEpoch ?? prepare(this.#control, this.#event, kind);
     const result = this.attempt();
     if (result !== undefined || !this.#ticket || this.#wakeUps < this.#policy.maxBypasses!) return result;
     return this.#reserve() ? this.next(isBlocking) : undefined;
   }
 
-  /** After a sleep that a signal has ended. The caller goes on with `next`, which sets the waiter bit again. */
-  woken(): void {
+  /** After a backoff, or a sleep that a signal has ended. The caller goes on with `next`, which sets the waiter bit again. */
+  woken(isSignalled: boolean): void {
     this.#wakeUps++;
-    if (this.isBackingOff) this.#policy.backoff!.end();
-    else this.#policy.backoff?.skipped();
+    if (this.backoffMs === undefined) this.#policy.backoff?.skipped?.();
+    else this.#policy.backoff!.end(isSignalled);
     if (this.word === this.#event + EXCLUSIVE) this.#owesSignal = true;
   }
 
@@ -139,7 +139,9 @@ export class Wait<T> {
   /** A call that has the reservation, or is about to take it, must not let the object idle. */
   #beginBackoff(): i32 | undefined {
     const { backoff, maxBypasses } = this.#policy;
-    return backoff && this.#wakeUps < maxBypasses! && !this.#ticket!.hasReserved ? backoff.begin() : undefined;
+    if (!backoff) return undefined;
+    const isReserving = this.#ticket !== undefined && (this.#wakeUps >= maxBypasses! || this.#ticket.hasReserved);
+    return isReserving ? undefined : backoff.begin();
   }
 
   /** `true`: the call has the reservation, but is prepared to sleep as an exclusive waiter. */

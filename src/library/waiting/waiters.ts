@@ -4,7 +4,6 @@ import { isReserved } from '../control.ts';
 import { recover, type Shared, usersOf } from '../shared.ts';
 import { nowMs } from '../threads/host.ts';
 import { AsyncSleeper } from './async-sleeper.ts';
-import { BACKOFF_MS } from './backoff.ts';
 import { type Cancel, DEFAULT_TIMEOUT_MS, defaultTimeoutError, requireTimeout } from './limits.ts';
 import { Listener } from './listener.ts';
 import { publish } from './publish.ts';
@@ -57,6 +56,11 @@ export class Waiters {
     return this.#turns.isIdle && !this.#isPaused;
   }
 
+  /** Whether a call that has to wait now should not poll. */
+  get skipsPolling(): boolean {
+    return this.#policy.backoff?.replacesPolling ?? false;
+  }
+
   /** Async calls make no attempts until `resume`: the last one has left something for its caller to finish. */
   pause(): void {
     this.#isPaused = true;
@@ -81,9 +85,8 @@ export class Waiters {
     if (timeoutMs === 0) return attempt();
     suspendSleepers(this.#control);
     // Without a ticket, polling needs no Wait. Most calls end here, and then leave no garbage.
-    const polled = this.#pollsWithTicket
-      ? undefined
-      : this.#poller.poll(attempt, timeoutMs, this.#handoff, batchLength);
+    const pollsHere = !this.#pollsWithTicket && !this.skipsPolling;
+    const polled = pollsHere ? this.#poller.poll(attempt, timeoutMs, this.#handoff, batchLength) : undefined;
     return polled === undefined ? this.#blockInWait(attempt, timeoutMs, call) : polled;
   }
 
@@ -99,7 +102,7 @@ export class Waiters {
       do {
         const result = wait.next(true);
         if (result !== undefined) return result;
-      } while (this.#sleep(wait, deadline, check));
+      } while (wait.backoffMs === undefined ? this.#sleep(wait, deadline, check) : this.#backOff(wait, deadline));
     } finally {
       wait.yield();
       watcher?.end();
@@ -112,14 +115,31 @@ export class Waiters {
   #sleep(wait: Wait<unknown>, deadline: number, check: (() => void) | undefined): boolean {
     const timeLeft = (): number => (Number.isFinite(deadline) ? deadline - nowMs() : deadline); // saves reading the clock
     for (let leftMs = timeLeft(); leftMs > 0; leftMs = timeLeft()) {
-      const { isBackingOff } = wait;
-      const sleepMs = Math.min(leftMs, isBackingOff ? BACKOFF_MS : TICK_MS);
-      const outcome = Atomics.wait(this.#control, wait.word, wait.epoch, sleepMs); // pairs with the wake in event.ts
-      if (outcome === 'ok' || isBackingOff) wait.woken();
+      const outcome = this.#sleepOnce(wait, leftMs);
+      if (outcome === 'ok') wait.woken(true);
       if (outcome === 'timed-out') check?.();
-      if (outcome !== 'timed-out' || isBackingOff || (leftMs > TICK_MS && wait.tick())) return true;
+      if (outcome !== 'timed-out' || (leftMs > TICK_MS && wait.tick())) return true;
     }
     return false;
+  }
+
+  /** As `sleep`, but an attempt follows even if the deadline has ended the backoff, because no signal reports progress. */
+  #backOff(wait: Wait<unknown>, deadline: number): boolean {
+    let leftMs = Math.min(wait.backoffMs!, deadline - nowMs());
+    if (leftMs <= 0) return false;
+    let outcome = this.#sleepOnce(wait, leftMs);
+    while (outcome === 'timed-out' && leftMs > TICK_MS) {
+      wait.tick();
+      leftMs -= TICK_MS;
+      outcome = this.#sleepOnce(wait, leftMs);
+    }
+    wait.woken(outcome !== 'timed-out');
+    return true;
+  }
+
+  /** Sleeps until the next tick at most. */
+  #sleepOnce(wait: Wait<unknown>, limitMs: number): 'ok' | 'not-equal' | 'timed-out' {
+    return Atomics.wait(this.#control, wait.word, wait.epoch, Math.min(limitMs, TICK_MS)); // pairs with the wake in event.ts
   }
 
   /**
@@ -236,10 +256,10 @@ export class Waiters {
             sleeper ??= this.#beginSleeping(wait, cancel);
             result = this.#prepareAsync(wait, sleeper, cancel);
             if (result !== undefined) break;
-            const sleepMs = wait.isBackingOff ? BACKOFF_MS : undefined;
+            const { backoffMs } = wait;
             // Pairs with the wake in event.ts.
-            const outcome = await Atomics.waitAsync(this.#control, wait.word, wait.epoch, sleepMs).value;
-            if (outcome !== 'not-equal') wait.woken();
+            const outcome = await Atomics.waitAsync(this.#control, wait.word, wait.epoch, backoffMs).value;
+            if (outcome !== 'not-equal') wait.woken(outcome === 'ok');
             throwIfCancelled(cancel);
           }
           if (!hasMore?.()) return result;
@@ -257,7 +277,7 @@ export class Waiters {
 
   /** For a call that also waits elsewhere, and so does its own sleeping. The policy must have no tickets. */
   subscribe<T>(attempt: Attempt<T>, subscriber: Subscriber): Subscription<T> {
-    this.#listener ??= new Listener(this.#control, this.#event);
+    this.#listener ??= new Listener(this.#control, this.#event, this.#policy.backoff);
     const unlessPaused = (): T | undefined => (this.#isPaused ? undefined : attempt());
     return new TurnSubscription(this.#turns, this.#listener, unlessPaused, subscriber);
   }
@@ -268,7 +288,7 @@ export class Waiters {
     if (result !== undefined) return result;
     publish();
     recover();
-    if (hasSleepers() || this.#isPaused) return undefined;
+    if (hasSleepers() || this.#isPaused || this.skipsPolling) return undefined;
     return this.#poller.poll(wait.attempt, LONG_SPIN_MS, undefined, batchLength);
   }
 
