@@ -132,6 +132,13 @@ describe('a boundary', () => {
   test('gets none from a curve that falls at the same rate throughout', () => {
     expect(aboutSockets((_, { threads }) => 10 * threads)).toEqual([]);
   });
+
+  // The step to the second socket doubles the threads, and the one before it multiplies them by more.
+  test('is judged by the trend per doubling, not by that per step', () => {
+    expect(aboutSockets((_, { threads }) => threads ** 2)).toEqual([]);
+    const bent = aboutSockets((name, { threads }, span) => threads ** 2 * (name === 'mcs' ? span('package') : 1));
+    expect(bent).toEqual([expect.stringMatching(/^From 22 to 44 threads.* mcs loses/)]);
+  });
 });
 
 test('the barrier lab says from how many threads on the rounds beat the counter', () => {

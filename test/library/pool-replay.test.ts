@@ -17,6 +17,7 @@ function start() {
   onTestFinished(() => workers.close({ force: true }));
   const tasks = workers.module(TASKS);
   return {
+    workers,
     tasks,
     crash: () => expect(tasks.run('exit')).rejects.toHaveProperty('code', 'ERR_CROSSCORE_THREAD_ENDED'),
     configure: (name: string, isGone?: ArrayLike<number>, signal?: AbortSignal) =>
@@ -46,6 +47,15 @@ test("a new thread repeats the set-ups in order, and of each function's 'latest'
   await configure('final');
   await crash();
   expect(await tasks.run('read')).toEqual(['first', 'level', 'second', 'final']);
+});
+
+test("a 'latest' call does not replace that of a function with the same name in another module", async () => {
+  const { workers, tasks, crash, configure } = start();
+  const others = workers.module(`${TASKS}// another module`);
+  await configure('first module');
+  await others.broadcast('configure', { name: 'second module' }, { replay: 'latest' });
+  await crash();
+  expect([await tasks.run('read'), await others.run('read')]).toEqual([['first module'], ['second module']]);
 });
 
 test('the number of set-ups has no limit', async () => {
