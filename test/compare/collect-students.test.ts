@@ -95,6 +95,7 @@ test.each([
 
 test.each([
   ['folders', '1/anna/a 1/ben/a 2/anna/a 2/cem', 'anna 2, ben 1, cem 1'],
+  ['capitals', '1/anna/a 2/Anna/a 2/ANNA', 'anna 3'],
   ['spellings of an accent', '1/Zo\u00eb/a 2/Zoe\u0308/a', 'Zo\u00eb 2'],
   [
     'Moodle’s downloads, whose numbers differ',
@@ -136,19 +137,33 @@ test('a folder of another name in an archive cannot be named, so the advice is t
   expect(summaryNotes(summary, collection).join()).toMatch(/one student, class\..*unpack/i);
 });
 
-test('runs with different labels are never averaged, and a row says how many runs it has', async () => {
-  const labelled = (runId: string, label: string | null) =>
-    JSON.stringify({ ...SAMPLE, runId, machine: { ...SAMPLE.machine, label } });
-  const files = [null, null, 'tuned'].map((label, at) => [`anna/${at}.json`, labelled(`${at}`, label)]);
-  const { summary, collection } = await collectFolder(folderWith(Object.fromEntries(files)));
-  expect(headline(collection)).toBe('1 machine, 3 runs of 1 lab');
-  const { heads, rows } = timesTable(summary.groups[0], summary.machines);
-  expect(rows.map(({ name, values }) => [name, values[heads.indexOf('runs')]])).toEqual([
-    ['anna', '2'],
-    ['anna (tuned)', '1'],
-  ]);
-  const own = { 'ben/a.json': labelled('a', 'ben'), 'ben/b.json': labelled('b', null) };
-  expect(namesIn(await collectFolder(folderWith(own)))).toEqual(['ben', 'ben (no label)']);
+/** Collects Anna's runs on one machine. @param runs - such as `locks:laptop ladder`, with a label after the colon. */
+function collectLabelled(runs: string): Promise<Collected> {
+  const files = runs.split(' ').map((text, at) => {
+    const [name, label = null] = text.split(':');
+    const run = { ...SAMPLE, runId: `${at}`, lab: { ...SAMPLE.lab, name }, machine: { ...SAMPLE.machine, label } };
+    return [`anna/${at}.json`, JSON.stringify(run)];
+  });
+  return collectFolder(folderWith(Object.fromEntries(files)));
+}
+
+test.each([
+  ['locks:laptop locks', ['anna 2']],
+  ['locks:laptop ladder:anna counters', ['anna 3']],
+  ['locks:laptop locks:Laptop', ['anna 2']],
+  ['locks:plain locks:tuned ladder', ['anna (plain) 2', 'anna (tuned) 1']],
+  ['locks:plain ladder:tuned locks:tuned', ['anna (plain) 1', 'anna (tuned) 2']],
+  ['locks locks locks:plain locks:tuned', ['anna 2', 'anna (plain) 1', 'anna (tuned) 1']],
+  ['locks locks:anna locks:tuned', ['anna 1', 'anna (no label) 1', 'anna (tuned) 1']],
+])('a machine has a second row only for a lab under two labels: %s', async (runs, expected) => {
+  const { summary, collection } = await collectLabelled(runs);
+  expect(headline(collection)).toMatch(/^1 machine, /);
+  const { heads, rows } = timesTable(summary.groups.at(0) ?? { title: '', columns: [] }, summary.machines);
+  expect(rows.map(({ name, values }) => `${name} ${values[heads.indexOf('runs')]}`)).toEqual(expected);
+});
+
+test('the page links to its CSV file', async () => {
+  expect(renderCollection(await collectLabelled('locks'))).toContain('<a href="collection.csv">');
 });
 
 test.each([
@@ -193,6 +208,9 @@ test.each([
   ]);
   const collected = await collectFolder(folderWith(Object.fromEntries(files)));
   expect(collected.outliers.map(({ machine }) => machine.name)).toEqual(outliers);
+  const { rows } = timesTable(collected.summary.groups[0], collected.summary.machines);
+  const marked = rows.map(({ name }) => name).filter((name) => name.includes('outlier'));
+  expect(marked).toEqual(outliers.map((name) => `${name} (outlier)`));
 });
 
 test('a copy of a run does not split a student', async () => {
@@ -202,7 +220,7 @@ test('a copy of a run does not split a student', async () => {
     'ben.json': runFile('b'),
   };
   const collected = await collectFolder(folderWith(files));
-  expect([namesIn(collected), collected.missing]).toEqual([['anna (server)', 'ben (server)'], []]);
+  expect([namesIn(collected), collected.missing]).toEqual([['anna', 'ben'], []]);
 });
 
 test('a linked folder is read, and a link that is broken or leads upwards is named', async () => {
@@ -211,7 +229,7 @@ test('a linked folder is read, and a link that is broken or leads upwards is nam
   for (const [link, target] of Object.entries(links))
     symlinkSync(join(folder, target), join(folder, 'class', link), 'junction');
   const collected = await collectFolder(join(folder, 'class'));
-  expect(namesIn(collected)).toEqual(['anna (server)', 'ben.smith (server)']);
+  expect(namesIn(collected)).toEqual(['anna', 'ben.smith']);
   expect(collected.problems).toEqual([
     { path: join(folder, 'class/anna/up'), message: expect.stringContaining('contains the link') },
     { path: join(folder, 'class/cem.oz'), message: expect.stringContaining('target is missing') },

@@ -52,7 +52,7 @@ test('what a course platform packs: zip files in each other, other encodings, na
     [latin, bytes(runOf('müller'))],
   ]);
   const collected = await collectFiles({ 'submissions.zip': handedIn }, ['submissions.zip']);
-  expect(names(collected)).toEqual(['Anna_42_file_ (anna)', 'Ben_43_file_ (ben)', 'Eve', 'Müller']);
+  expect(names(collected)).toEqual(['Anna_42_file_', 'Ben_43_file_', 'Eve', 'Müller']);
   expect([collected.problems, collected.others]).toEqual([[], []]);
   expect([...collected.collection.runs.values()].map(([{ path }]) => path).at(-1)).toMatch(/zip\/Müller\/run\.json$/);
 });
@@ -77,7 +77,7 @@ test('a file that cannot be used is a line, and the others count', async () => {
     'typo.json': '{\n  "schema": "lab-result",\n  "complete": yes\n}',
     'with-data.html': page.replace('run-x', 'run-good'),
   });
-  expect(names(collected)).toEqual(['run (good)']);
+  expect(names(collected)).toEqual(['run']);
   expect(collected.others).toHaveLength(2);
   expect(Object.fromEntries(collected.problems.map(({ path, message }) => [path, message]))).toEqual({
     'cut.json': expect.stringContaining('cut off'),
@@ -189,7 +189,7 @@ test('runs are named after the student in their path, and those who handed in no
     },
     ['moodle.zip', 'canvas'],
   );
-  expect(names(collected)).toEqual(['Anna Müller', 'Ben Ode 12', 'Cem Öz', 'doejane (laptop)']);
+  expect(names(collected)).toEqual(['Anna Müller', 'Ben Ode 12', 'Cem Öz', 'doejane']);
   expect(collected.missing).toEqual([
     { who: 'Ben Ode 13', reasons: ['screen.png: Not a result file.'] },
     { who: 'roerick', reasons: [expect.stringContaining('an empty file')] },

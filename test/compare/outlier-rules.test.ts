@@ -71,7 +71,7 @@ function outliersOf(
   const columns = ratios.map((ratio, at) =>
     columnOf(machines, [ratio, ...Array(machines.length - 1).fill(1)], own[at]),
   );
-  return findOutliers({ groups: [{ title: '', columns }] } as unknown as Summary);
+  return findOutliers({ groups: [{ title: '', columns }], machines } as unknown as Summary);
 }
 
 test.for([
@@ -97,13 +97,19 @@ test.for([
 });
 
 test.for([
-  [21, ['on battery']],
-  [19, []],
-] as const)('a trait that two of %i other machines share is a reason: %j', ([others, reasons]) => {
-  const machines = Array.from({ length: others + 1 }, (_, at) =>
-    at < 3 ? machine(['power', 'on battery']) : machine(),
+  [0, ['on battery']],
+  [1, []],
+] as const)('a trait that %i of 30 normal machines share is a reason: %j', ([sharing, reasons]) => {
+  const machines = Array.from({ length: 31 }, (_, at) =>
+    at <= sharing ? machine(['power', 'on battery']) : machine(),
   );
   expect(outliersOf([3], machines)).toMatchObject([{ reasons }]);
+});
+
+test('a trait is no reason if a normal machine of another kind shares it', () => {
+  const onBattery = () => machine(['power', 'on battery']);
+  const machines = [onBattery(), machine(), machine(), machine(), machine(), { ...onBattery(), kind: 'y' } as never];
+  expect(outliersOf([3], machines)).toMatchObject([{ reasons: [] }]);
 });
 
 test.for([

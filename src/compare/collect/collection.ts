@@ -20,12 +20,12 @@ import { withValues } from '../files/run-csv.ts';
 import { type Case, casesOf, cpuUseOf, type Occurrence } from '../shared/cases/cases.ts';
 import { functionSplitter } from '../shared/runs/function-cases.ts';
 import { labLabel } from '../shared/runs/lab-label.ts';
-import { machineIdentity } from '../shared/runs/machine-identity.ts';
 import { POWER_LIMITS } from '../shared/runs/power-limits.ts';
 import { FailedCases } from './failed-cases.ts';
 import { type CellFigures, figuresOf } from './figures.ts';
 import { kindNames, machineNames } from './names.ts';
 import { SharedCase } from './shared-case.ts';
+import { studentMachineKey } from './student-rows.ts';
 import type { Origin } from './students.ts';
 import { Timings } from './timings.ts';
 import { type Traits, traitsOf } from './traits.ts';
@@ -45,12 +45,14 @@ export interface Kind {
   readonly machines: Set<Machine>;
 }
 
-/** The runs of one student with one machine and label. */
+/** A row of the collection: the runs of one student on one machine. */
 export interface Machine {
   /** Set by `nameMachines`. */
   name: string;
   readonly machine: LabResult['machine'];
   readonly student: string;
+  /** Those of its runs. */
+  readonly labels: Set<string>;
   /** The ids of the runs that count. */
   readonly runIds: Set<string>;
   /** Those with a run that counts. */
@@ -66,7 +68,7 @@ export interface Machine {
   readonly otherRoundTripsNs: number[];
   /** In any of its runs. */
   isBusy: boolean;
-  /** What else to know about any of its runs: `battery`, `Rosetta`, `shared run`. */
+  /** What else to know about any of its runs: `battery`, `Rosetta`, `shared run`, `outlier`. */
   readonly marks: Set<string>;
   readonly isSimulated: boolean;
   readonly hasBuiltInCosts: boolean;
@@ -127,11 +129,6 @@ export interface Added {
   readonly why: string | null;
 }
 
-/** Students tell apart the machines of a room, which may share an id. */
-export function rowKey({ machine }: LabResult, { student }: Origin): string {
-  return JSON.stringify([student, machineIdentity(machine)]);
-}
-
 export class Collection {
   readonly kinds = new Map<string, Kind>();
   readonly machines = new Map<string, Machine>();
@@ -158,11 +155,12 @@ export class Collection {
    *
    * @param reported - the run as its own report shows it, which is what the CSV file gets.
    * @param record - the run as it is merged with the others of its machine; `null` if it is at another distance.
+   * @param row - tells apart the rows of one student and machine.
    */
-  add(reported: LabResult, origin: Origin, record: LabResult | null = reported): Added {
+  add(reported: LabResult, origin: Origin, record: LabResult | null = reported, row: number = 0): Added {
     const { path, file, student } = origin;
     const ownSections = sectionsOf(reported, ({ section }) => section);
-    const lines = ownSections.flatMap((one) => one.rows.map((row) => cellLine(row, one, reported)));
+    const lines = ownSections.flatMap((one) => one.rows.map((figures) => cellLine(figures, one, reported)));
     const digest = createHash('sha256').update(lines.join('')).digest('base64');
     const copies = known(this.runs, reported.runId, () => []);
     const first = copies.find((copy) => copy.student === student);
@@ -175,7 +173,8 @@ export class Collection {
     for (const { id, checks } of reported.cells)
       if (!checks.invariantsHeld) this.incorrect.push({ path, cell: id, why: checks.details[0] ?? 'a check failed' });
     if (reported.lab.name === SCENARIO_LAB) this.#addScenarioLab(reported, ownSections);
-    const machine = this.#machineOf(reported, origin);
+    const machine = this.#machineOf(reported, origin, row);
+    if (reported.machine.label !== null) machine.labels.add(reported.machine.label);
     const roundTripNs = reportedRoundTripNs(reported);
     const csv = lines.map((line) => withValues(line, [student, file, roundTripNs])).join('');
     if (record === null) {
@@ -190,7 +189,7 @@ export class Collection {
     for (const { name, appliesTo } of POWER_LIMITS) if (appliesTo(record)) machine.marks.add(name);
     if (record.environment.rosetta) machine.marks.add('Rosetta');
     const sections = record === reported ? ownSections : sectionsOf(record, ({ section }) => section);
-    for (const row of sections.flatMap(({ rows }) => rows)) machine.timings.add(row, record);
+    for (const figures of sections.flatMap(({ rows }) => rows)) machine.timings.add(figures, record);
     const method = methodOf(record);
     if (method !== null) this.methods.add(method);
     const compared = functionSplitter([record])(record);
@@ -256,7 +255,7 @@ export class Collection {
     return hasFigure;
   }
 
-  #machineOf(record: LabResult, origin: Origin): Machine {
+  #machineOf(record: LabResult, origin: Origin, row: number): Machine {
     const { machine } = record;
     const { student } = origin;
     const kind = known(this.kinds, `${machine.profile} ${processorKey(machine.cpu)}`, () => ({
@@ -268,6 +267,7 @@ export class Collection {
       name: '',
       machine,
       student,
+      labels: new Set<string>(),
       runIds: new Set<string>(),
       files: new Set<string>(),
       kind,
@@ -281,7 +281,7 @@ export class Collection {
       isSimulated: isSimulated(record),
       hasBuiltInCosts: hasBuiltInCosts(record),
     });
-    const one = known(this.machines, rowKey(record, origin), create);
+    const one = known(this.machines, `${studentMachineKey(student, machine)} ${row}`, create);
     kind.machines.add(one);
     return one;
   }

@@ -8,18 +8,15 @@ import { distinctNames } from '../shared/runs/side-names.ts';
 interface Machine {
   readonly machine: LabResult['machine'];
   readonly student: string;
+  readonly labels: ReadonlySet<string>;
   readonly files: ReadonlySet<string>;
   readonly records: readonly LabResult[];
 }
 
-/** Returns each student's name, with the label if it differs. A student's machines with one label also get their CPU or file. */
+/** Returns each student's name. A student's several rows also get their labels, or else their CPU or file. */
 export function machineNames(machines: readonly Machine[]): string[] {
-  const hasOwnName = ({ student, machine }: Machine): boolean => machine.label?.toLowerCase() === student.toLowerCase();
-  const selfLabelled = new Set(machines.filter(hasOwnName).map(({ student }) => student));
-  const names = machines.map((row) => {
-    const label = row.machine.label ?? (selfLabelled.has(row.student) ? 'no label' : null);
-    return label === null || hasOwnName(row) ? row.student : `${row.student} (${label})`;
-  });
+  const byStudent = Map.groupBy(machines, ({ student }) => student);
+  const names = machines.map((row) => nameAmong(row, byStudent.get(row.student) ?? []));
   for (const own of Map.groupBy(machines.keys(), (at) => names[at]).values()) {
     if (own.length === 1) continue;
     const details = distinctNames(
@@ -29,6 +26,16 @@ export function machineNames(machines: readonly Machine[]): string[] {
     for (const [nth, at] of own.entries()) names[at] += ` (${details[nth]})`;
   }
   return names;
+}
+
+/** @param rows - all rows of this student. */
+function nameAmong({ student, labels }: Machine, rows: readonly Machine[]): string {
+  if (rows.length === 1) return student;
+  const isOwnName = (label: string): boolean => label.toLowerCase() === student.toLowerCase();
+  const telling = [...labels].filter((label) => !isOwnName(label));
+  if (telling.length > 0) return `${student} (${telling.join(', ')})`;
+  const isNameTaken = labels.size === 0 && rows.some((row) => row.labels.size > 0 && [...row.labels].every(isOwnName));
+  return isNameTaken ? `${student} (no label)` : student;
 }
 
 /** Returns a name such as `AMD EPYC, 2 CPUs, virtual (kvm)` for each kind. */

@@ -11,8 +11,6 @@ import type { Summary } from './summary.ts';
 const THROUGHOUT = { minTimes: 3, minFactor: 1.2 } as const;
 /** A machine that differs throughout by this factor is an outlier, however much the others are spread. */
 const NOTABLE_FACTOR = 2;
-/** A trait explains little if more of the others have it. */
-const RARE = 0.1;
 const MOST_REASONS = 3;
 
 export interface Outlier {
@@ -24,14 +22,14 @@ export interface Outlier {
   readonly exceptions: readonly Deviation[];
   /** The median of their ratios. */
   readonly ratio: number;
-  /** Rare traits, the rarest first: likely reasons, not proven ones. */
+  /** What no normal machine shares: likely reasons, not proven ones. */
   readonly reasons: readonly string[];
 }
 
 type Unexplained = Omit<Outlier, 'reasons'>;
 
 /** Machines that differ throughout come first, and then the larger differences. */
-export function findOutliers({ groups }: Summary): Outlier[] {
+export function findOutliers({ groups, machines }: Summary): Outlier[] {
   // The work of all CPUs and the farthest handoff would only single out the large machines.
   const columns = groups
     .flatMap((group) => group.columns)
@@ -39,12 +37,13 @@ export function findOutliers({ groups }: Summary): Outlier[] {
   const byMachine = Map.groupBy(columns.flatMap(deviationsIn), ({ machine }) => machine);
   const outliers = [...byMachine].flatMap(([machine, deviations]) => outlierOf(machine, deviations) ?? []);
   const unusual = new Set(outliers.map(({ machine }) => machine));
+  const normal = machines.filter((machine) => !unusual.has(machine));
   return outliers
     .map((outlier) => ({
       ...outlier,
       reasons: [
-        ...distanceReason(outlier, unusual),
-        ...rareTraits(outlier, unusual),
+        ...distanceReason(outlier, normal),
+        ...unsharedTraits(outlier, normal),
         ...codeReason(outlier, unusual, columns),
       ],
     }))
@@ -93,8 +92,8 @@ function factorOf({ ratio }: Pick<Deviation, 'ratio'>): number {
 }
 
 /** The distance between a virtual machine's CPUs is a reason if no usual machine had it. */
-function distanceReason({ machine, deviations: [{ peers }] }: Unexplained, unusual: ReadonlySet<Machine>): string[] {
-  const usual = peers.filter((peer) => !unusual.has(peer)).flatMap(({ roundTripsNs }) => roundTripsNs);
+function distanceReason({ machine }: Unexplained, normal: readonly Machine[]): string[] {
+  const usual = normal.flatMap(({ roundTripsNs }) => roundTripsNs);
   const ownNs = machine.roundTripsNs.find((ns) => !usual.some((other) => isSameDistance(ns, other)));
   return usual.length > 0 && ownNs !== undefined ? [roundTripPhrase([ownNs])] : [];
 }
@@ -120,13 +119,16 @@ function codeReason(
 }
 
 /** Each lab was a run of its own, so a reason is taken from the runs in which the machine deviates. */
-function rareTraits({ machine, deviations, exceptions }: Unexplained, unusual: ReadonlySet<Machine>): string[] {
-  const traits = [...deviations, ...exceptions].flatMap(({ column: { lab }, peers }) => {
-    const others = peers.filter((peer) => !unusual.has(peer));
-    const shareOf = (key: string): number =>
-      others.filter(({ traits }) => traits.get(lab)?.has(key)).length / others.length;
-    return [...(machine.traits.get(lab) ?? [])].map(([key, text]) => ({ key, text, share: shareOf(key) }));
-  });
-  const rare = traits.filter(({ share }) => share <= RARE).sort((a, b) => a.share - b.share);
-  return [...Map.groupBy(rare, ({ key }) => key).values()].slice(0, MOST_REASONS).map(([{ text }]) => text);
+function unsharedTraits({ machine, deviations, exceptions }: Unexplained, normal: readonly Machine[]): string[] {
+  if (normal.length === 0) return [];
+  const labs = new Set([...deviations, ...exceptions].map(({ column }) => column.lab));
+  const unshared = [...labs].flatMap((lab) =>
+    [...(machine.traits.get(lab) ?? [])].filter(([key]) => !normal.some((other) => hasTrait(other, lab, key))),
+  );
+  return [...Map.groupBy(unshared, ([key]) => key).values()].slice(0, MOST_REASONS).map(([[, text]]) => text);
+}
+
+/** A machine that has not run the lab is judged by its other runs. */
+function hasTrait({ traits }: Machine, lab: string, key: string): boolean {
+  return traits.get(lab)?.has(key) ?? traits.values().some((ofRun) => ofRun.has(key));
 }

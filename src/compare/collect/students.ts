@@ -37,13 +37,13 @@ const CANVAS = [
 const GRADESCOPE_EXPORT = /^assignment_\d+_export$/;
 
 /**
- * Returns a function for the origin of a file below one of the named paths. Equal names are one student, except that
- * a platform's number stays on a name that it has given to several people in one download.
+ * Returns a function for the origin of a file below one of the named paths. Names that differ at most in case are one
+ * student, who keeps the first spelling. A platform's number stays on a name that it has given to several people in one download.
  */
 export async function findOrigins(
   paths: readonly string[],
   signal: AbortSignal,
-): Promise<(path: string, named: string) => Origin> {
+): Promise<(path: string, named: string, content?: ResultFile) => Origin> {
   const root = commonRoot(paths);
   const namesakes = new Set<string>();
   const ids = new Map<string, string>();
@@ -52,17 +52,21 @@ export async function findOrigins(
       const { student, id } = entryOf(path, named, root);
       if (id === '') return;
       // Files that are named one by one count as one download.
-      const key = JSON.stringify([path === named ? root : named, student]);
-      if ((ids.get(key) ?? id) !== id) namesakes.add(student);
+      const key = JSON.stringify([path === named ? root : named, student.toLowerCase()]);
+      if ((ids.get(key) ?? id) !== id) namesakes.add(student.toLowerCase());
       ids.set(key, id);
     };
     for await (const { path } of handedIn(named, note, () => false)) note(path);
     await setImmediate(undefined, { signal });
   }
-  return (path, named) => {
+  const spellings = new Map<string, string>();
+  return (path, named, content) => {
     const { student, id, isLoose } = entryOf(path, named, root);
-    const file = partsBelow(path, root).join('/');
-    return { path, file, student: namesakes.has(student) ? `${student} ${id}`.trimEnd() : student, isLoose };
+    const numbered = namesakes.has(student.toLowerCase()) ? `${student} ${id}`.trimEnd() : student;
+    const name = (isLoose && content ? labelAsName(path, content) : undefined) ?? numbered;
+    const spelling = spellings.get(name.toLowerCase()) ?? name;
+    spellings.set(name.toLowerCase(), spelling);
+    return { path, file: partsBelow(path, root).join('/'), student: spelling, isLoose };
   };
 }
 
@@ -88,8 +92,7 @@ function withoutWrapper(parts: readonly string[], named: string): readonly strin
 }
 
 /** A file that still has its run's id as its name says nothing about its owner, so its `--label` names the student. */
-export function withLabelAsName(origin: Origin, { runs: [{ runId, machine }], suite }: ResultFile): Origin {
-  const name = basename(origin.path).replace(EXTENSIONS, '').replace(SECOND_DOWNLOAD, '');
-  const hasIdAsName = origin.isLoose && name === (suite?.suiteId ?? runId);
-  return hasIdAsName && machine.label !== null ? { ...origin, student: machine.label.normalize() } : origin;
+function labelAsName(path: string, { runs: [{ runId, machine }], suite }: ResultFile): string | undefined {
+  const name = basename(path).replace(EXTENSIONS, '').replace(SECOND_DOWNLOAD, '');
+  return name === (suite?.suiteId ?? runId) ? machine.label?.normalize() : undefined;
 }

@@ -7,15 +7,14 @@ import { METHOD_FACT, METHOD_NOTICE } from '../../results/format/method.ts';
 import { exactDuration } from '../../results/text/param-text.ts';
 import { BACKEND_NAMES } from '../../results/text/series-style.ts';
 import { distinctDistances } from '../../results/values/trials-at-distance.ts';
-import { sum } from '../../stats/sum.ts';
 import { labDistanceNotes, leftOutRunsNote, otherDistanceNotes } from '../shared/runs/common-distance.ts';
-import { hostKey } from '../shared/runs/machine-identity.ts';
 import { DIFFERS_MARK } from '../shared/tables/speed-table.ts';
 import { SHARED_COSTS } from '../shared/words.ts';
 import type { Chart } from './charts.ts';
 import type { Collection, Machine } from './collection.ts';
 import type { Missing } from './missing.ts';
 import type { Outlier } from './outliers.ts';
+import { studentMachineKey } from './student-rows.ts';
 import type { Summary } from './summary.ts';
 
 const MAX_REASONS = 3;
@@ -23,11 +22,7 @@ const MAX_REASONS = 3;
 /** `28 machines, 31 runs of 2 labs` */
 export function headline({ machines, runs }: Collection): string {
   const labs = new Set([...machines.values()].flatMap(({ traits }) => [...traits.keys()])).size;
-  // A student's runs without a label have a row of their own, but may be from a machine that has one.
-  const hosts = Map.groupBy(machines.values(), ({ student, machine }) => JSON.stringify([student, hostKey(machine)]));
-  const count = sum(
-    [...hosts.values()].map((rows) => rows.filter(({ machine }) => machine.label !== null).length || rows.length),
-  );
+  const { size: count } = new Set(machines.values().map(({ student, machine }) => studentMachineKey(student, machine)));
   return `${counted(count, 'machine')}, ${counted(runs.size, 'run')} of ${counted(labs, 'lab')}`;
 }
 
