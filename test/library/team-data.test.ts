@@ -1,3 +1,4 @@
+import { createSecretKey, type KeyObject } from 'node:crypto';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
@@ -197,4 +198,26 @@ test('freezing spares only what cannot change from the check', () => {
   sealed[0] = 2;
   expect(() => copy.requireUnchanged()).toThrow('has written to data.sealed,');
   expect(() => ids.add(1)).toThrow('has written to data.ids,');
+});
+
+test.each([
+  ['an object', { id: 1 }],
+  ['a short array', [1, 2]],
+  ['a long array', new Array(1000).fill(0.5)],
+  ['a sparse array', Object.assign([], { 5000: 1 })],
+  ['a Map', new Map([[1, 2]])],
+  ['a Date', new Date(5)],
+  ['an error', new Error('old')],
+])('a write under a symbol to %s fails the loop of any thread, and is undone', (_, part) => {
+  for (const writer of [0, 1]) {
+    threads.setData({ rows: [[1], part] } as never);
+    expect(() => threads.for('mark', EACH, writer)).toThrow('has written to data.rows.1,');
+    expect(threads.collect('isMarked', EACH)).toEqual([false, false]);
+  }
+});
+
+test("the symbols of the caller's data and of the objects of Node.js are no writes", () => {
+  const copy = copyOf({ [Symbol('tag')]: 1, blob: new Blob(['a']), key: createSecretKey(Buffer.alloc(8)) });
+  const { blob, key } = copy.value as { blob: Blob; key: KeyObject };
+  expect([blob.size, key.symmetricKeySize, copy.restore()]).toEqual([1, 8, undefined]);
 });

@@ -18,7 +18,7 @@ import {
   type Snapshot,
   takeSnapshots,
 } from './array-snapshot.ts';
-import { takeObjectSnapshots } from './object-snapshot.ts';
+import { SymbolSnapshot, takeObjectSnapshots } from './object-snapshot.ts';
 
 /** An array with more holes than this for each element is compared by its keys, not index by index. */
 const MAX_HOLES_PER_ELEMENT = 1024;
@@ -81,7 +81,11 @@ export class DataCopy {
     for (const object of objects) if (isCollection(object)) this.#forbidWrites(object);
     this.#frozen = clone.frozen.map((part) => Object.freeze(copy.objects.find(part)!));
     const arrays = this.#parts.filter((part): part is unknown[] => Array.isArray(part) && Object.isExtensible(part));
-    this.#snapshots = [...takeArraySnapshots(arrays, kinds), ...takeObjectSnapshots(objects)];
+    this.#snapshots = [
+      ...takeArraySnapshots(arrays, kinds),
+      ...takeObjectSnapshots(objects),
+      new SymbolSnapshot(this.#parts),
+    ];
     this.newBytes = clone.newBytes;
     // A team's threads allocate little, and would keep the arrays of replaced data for long.
     countSharedMemory(this, this.newBytes);

@@ -69,6 +69,26 @@ class FieldSnapshot implements Snapshot {
   }
 }
 
+/** Finds properties under symbols, which `for … in` and `Object.keys` leave out. A clone starts without any. */
+export class SymbolSnapshot implements Snapshot {
+  readonly #parts: readonly object[];
+
+  constructor(parts: readonly object[]) {
+    // The objects of Node.js keep their internal state under symbols.
+    this.#parts = parts.filter((part) => Object.isExtensible(part) && !hasSymbols(part));
+  }
+
+  restore(): object | undefined {
+    const changed = this.#parts.filter(hasSymbols);
+    for (const part of changed) for (const key of Object.getOwnPropertySymbols(part)) Reflect.deleteProperty(part, key);
+    return changed.at(0);
+  }
+}
+
+function hasSymbols(part: object): boolean {
+  return Object.getOwnPropertySymbols(part).length > 0;
+}
+
 class TimeSnapshot implements Snapshot {
   readonly #dates: readonly Date[];
   readonly #times: Float64Array;

@@ -21,3 +21,11 @@ export function append(_: number, __: number, { rows }: Data): void {
 export function writeBefore(from: number, _: number, { rows }: Data, writer: number): void {
   if (from === writer) rows[1][-1] = 1;
 }
+
+const MARK = Symbol('mark');
+
+export const isMarked = (_: number, __: number, { rows }: Data): boolean => MARK in rows[1];
+
+export function mark(from: number, _: number, { rows }: Data, writer: number): void {
+  if (from === writer) Reflect.set(rows[1], MARK, true);
+}
