@@ -35,10 +35,7 @@ async function countOf(stream: ReadableStream<number>): Promise<number> {
 }
 
 test.for(['close', 'idle'])('a returned stream outlasts %s, and its thread ends after it', async (ending) => {
-  const { workers, stream, done } = await streamOf(
-    'rows',
-    ending === 'idle' ? { idleTimeoutMs: 1 } : { closeTimeoutMs: 1 },
-  );
+  const { workers, stream, done } = await streamOf('rows', ending === 'idle' ? { idleTimeoutMs: 1 } : {});
   if (ending === 'close') await workers.close();
   await sleep(50);
   expect(await countOf(stream)).toBe(10);

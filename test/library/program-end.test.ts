@@ -377,3 +377,68 @@ test('an unread stream does not keep the program alive', async () => {
   }`;
   expect(await run(tasks, 'await pool({ threads: 1 }).run(0, url);')).toMatchObject(CLEAN);
 });
+
+/** The listener passes on the code that it sees, and skips all later ones. */
+const PASS_CODE =
+  "process.on('exit', (code) => { console.log(String([code, process.exitCode])); process.exit(code); });";
+const SEES_FAILURE = { code: 1, stdout: '1,1\n' };
+
+test.for(KINDS)("the program's exit listeners see that a thread of a %s has failed", async (kind) => {
+  const crashing = "export default () => void setTimeout(() => fs.writeFileSync('no/folder', ''), 50);";
+  expect(await run(crashing, PASS_CODE + STARTS[kind])).toMatchObject(SEES_FAILURE);
+  const limited = STARTS[kind].replace('threads: 2', 'threads: 2, closeTimeoutMs: 0');
+  expect(await run('export default () => void setInterval(() => {}, 1000);', PASS_CODE + limited)).toMatchObject(
+    SEES_FAILURE,
+  );
+});
+
+test.for(KINDS)(
+  "an exit listener that exits does not skip those of a %s's threads, or hide their errors",
+  async (kind) => {
+    const tasks = `export default () => void process.on('exit', () => {
+    fs.appendFileSync('out', 'x');
+    fs.writeFileSync('no/folder', '');
+  });`;
+    const outcome = await run(tasks, PASS_CODE + STARTS[kind]);
+    expect([outcome.code, String(outcome.file)]).toEqual([1, 'xx']);
+    expect(outcome.stdout).toBe(kind === 'pool' ? '1,1\n' : '0,\n');
+  },
+);
+
+test('process.exit() after a crash of a thread fails, and keeps a failing code of its own', async () => {
+  const tasks = "export default () => void setTimeout(() => fs.writeFileSync('no/folder', ''), 50);";
+  const main = `${PASS_CODE} setInterval(() => {}, 1000);
+    process.on('warning', () => setImmediate(() => process.exit(Number(process.argv[2]))));
+    await pool({ threads: 1 }).run(0, url);`;
+  expect(await run(tasks, main, '0')).toMatchObject(SEES_FAILURE);
+  expect(await run(tasks, main, '7')).toMatchObject({ code: 7, stdout: '7,7\n' });
+});
+
+test("the program's exit listener can still run a team's loop", async () => {
+  const main = `${STARTS.team} process.on('exit', () => console.log(String(${CALLS.team})));`;
+  expect(await run('export default (from) => from;', main)).toMatchObject({ ...CLEAN, stdout: '1\n' });
+});
+
+const ENDLESS_ROWS = `export default function () {
+  const stream = new ReadableStream({ pull: (controller) => controller.enqueue(1) });
+  return transfer(stream, [stream]);
+}`;
+const READ_ONE = 'const reader = (await threads.run(0, url)).getReader(); await reader.read(); await threads.close();';
+
+test('closeTimeoutMs ends the thread of a partly read stream, and fails the program', async () => {
+  const main = `${PASS_CODE} const threads = pool({ closeTimeoutMs: 50 }); ${READ_ONE}`;
+  expect(await run(ENDLESS_ROWS, main)).toMatchObject({ ...SEES_FAILURE, stderr: expect.stringContaining('TIMEOUT') });
+});
+
+test('a partly read stream causes one warning, and a thread that is back at work after its idle timeout none', async () => {
+  const reading = `const threads = pool(); ${READ_ONE}
+    process.on('warning', async () => { console.log(String((await reader.read()).value)); await reader.cancel(); });`;
+  const tasks = `let timer;
+    export default (ms) => (ms ? sleep(ms).then(() => clearInterval(timer)) : void (timer = setInterval(() => {}, 1000)));`;
+  const working = `const threads = pool({ threads: 1, idleTimeoutMs: 0 });
+    await threads.run(0, url); await sleep(20); await threads.run(5200, url);`;
+  const [read, worked] = await Promise.all([run(ENDLESS_ROWS, reading), run(tasks, working)]);
+  expect(read).toMatchObject({ code: 0, stdout: '1\n' });
+  expect(read.stderr.match(/KEPT_ALIVE.*/g)).toEqual([expect.stringMatching(/stream.*cancel it.*force/)]);
+  expect(worked).toMatchObject(CLEAN);
+});

@@ -1,7 +1,6 @@
 /** A thread of a pool or team ends as a Worker does, unless the user sets a limit. program-end.test.ts has the program's end. */
 import { once } from 'node:events';
 import { createServer } from 'node:net';
-import type { Worker } from 'node:worker_threads';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { barrier, pool, team } from '../../src/library/index.ts';
 
@@ -73,26 +72,6 @@ for (const [name, start] of Object.entries(OWNERS)) {
     expect(warnings).toEqual([]);
   });
 }
-
-test('a thread that is ending leaves its place to a new one at once', async () => {
-  const workers = pool({ threads: 1, idleTimeoutMs: 10, replaceAfterMs: Number.POSITIVE_INFINITY });
-  const module = moduleOf(`import { threadId } from 'node:worker_threads';
-    export default () => setInterval(() => {}, 1000) && threadId;`);
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  onTestFinished(() => void vi.useRealTimers());
-  onTestFinished(() => workers.close({ force: true }));
-  const exited = vi.fn();
-  const onWorker = (worker: Worker) => void worker.on('exit', exited);
-  process.on('worker', onWorker);
-  onTestFinished(() => void process.off('worker', onWorker));
-  const ids = new Set([await workers.run(0, module)]);
-  vi.advanceTimersByTime(10);
-  ids.add(await workers.run(0, module));
-  vi.advanceTimersByTime(10);
-  for (const id of await workers.broadcast(0, module, { replay: false })) ids.add(id);
-  expect(ids.size).toBe(3);
-  expect(exited).not.toHaveBeenCalled();
-});
 
 test("force rejects a team's running and queued loops", async () => {
   const threads = await team(moduleOf('export default () => { for (;;); }'), { threads: 2 });

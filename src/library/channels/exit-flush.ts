@@ -1,8 +1,8 @@
 /** Sends what write streams still hold when their thread exits. It blocks, because the event loop will not turn again. */
 import { isExiting } from '../threads/exit.ts';
 import { nowMs, perThread } from '../threads/host.ts';
-import { intercept } from '../threads/intercept.ts';
 import { STDERR, writeAll } from '../threads/output.ts';
+import { hookProcessEvent } from '../threads/process-events.ts';
 import type { Batch, Sink } from './channel-sink.ts';
 
 /** How long stuck receivers may delay a thread's exit in all. */
@@ -17,7 +17,6 @@ const state = /* @__PURE__ */ perThread('exit-flush', () => ({
   /** Only streams that hold chunks are here, so all others can be collected. */
   holders: new Set<() => Backlog>(),
   stallLeftMs: MAX_STALL_MS,
-  hasWrappedEmit: false,
 }));
 
 /** @param lossCause - why records are left: a sentence or an error. Undefined if all were sent. */
@@ -84,13 +83,8 @@ export function flushAtExit(takeBacklog: () => Backlog): void {
   // The listener moves ahead of those that the program has prepended since.
   process.removeListener('exit', flushIfExiting);
   process.prependListener('exit', flushIfExiting);
-  if (state.hasWrappedEmit) return;
-  state.hasWrappedEmit = true;
-  // Only a wrapper precedes a listener that is prepended later. If another package removes it, our listener still flushes.
-  intercept(process, 'emit', (emit, [event]) => {
-    if (event === 'exit') flushIfExiting();
-    return emit();
-  });
+  // The hook also precedes a listener that is prepended later, and the end of the threads that may still receive.
+  hookProcessEvent('exit', flushIfExiting, 'first');
 }
 
 export function cancelFlushAtExit(takeBacklog: () => Backlog): void {

@@ -18,9 +18,9 @@ export interface PoolOptions {
    */
   readonly maxQueue?: number | undefined;
   /**
-   * How long `close()` and the end of the program wait for an abandoned task, and then for a thread's timers, connections
-   * and writes, before they terminate the thread. Pending work has no time limit. Default: 5,000 for an abandoned task, and
-   * no limit for the rest.
+   * How long `close()` and the end of the program wait for an abandoned task, and then for a thread's timers, connections,
+   * writes and returned streams, before they terminate the thread. Pending work has no time limit. Default: 5,000 for an
+   * abandoned task, and no limit for the rest.
    */
   readonly closeTimeoutMs?: number | undefined;
   /**
@@ -34,8 +34,8 @@ export interface PoolOptions {
    */
   readonly replaceWhen?: 'all' | 'any' | undefined;
   /**
-   * End a thread that has had no task and no open stream for this long. Its module's state ends with it, and later work
-   * starts a new thread. Default: `Infinity`.
+   * End a thread that has had no task and no open stream for this long, once its event loop is empty. Until then it takes
+   * tasks. Its module's state ends with it, and later work starts a new thread. Default: `Infinity`.
    */
   readonly idleTimeoutMs?: number | undefined;
   /** Pins each thread to a CPU: `chooseCpus('cores')` of `crosscore/machine`. A failure is a process warning. */

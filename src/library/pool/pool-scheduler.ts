@@ -4,22 +4,8 @@
  * Every event (work arrives or settles, a thread replies or exits, a timer expires, the pool is closed or dropped) changes
  * the state and then calls `#update`, which derives all that must happen from the state alone.
  *
- * The states of a thread. At most `threads` are in states other than the last two. From each, the thread may also exit by
- * itself, which fails the task that it runs.
- *
- * | state     | test                     | gets tasks   | next state                                                      |
- * |-----------|--------------------------|--------------|-----------------------------------------------------------------|
- * | replaying | isReplaying              | no           | idle; busy with a broadcast; ending if a replay fails           |
- * | idle      | isIdle                   | first        | busy; ending after idleTimeoutMs, or when the pool is ending,   |
- * |           |                          |              | but not while it serves a stream                                |
- * | busy      | none of the others       | if `hasRoom` | idle; abandoned if its task is aborted or its map fails         |
- * | abandoned | isAbandoned              | no           | idle; stuck after replaceAfterMs                                |
- * | stuck     | isStuck                  | no           | idle; replaced if a broadcast waits for it, or other work waits |
- * |           |                          |              | and all `threads` are stuck (or `replaceWhen` is 'any')         |
- * | replaced  | isReplaced && !isEnding  | no           | ending when its task ends                                       |
- * | ending    | isEnding                 | no           | exits when its event loop is empty (threads/end-link.ts)        |
- *
- * The states of the pool. `terminate` rejects the pending work and interrupts all threads, in any state.
+ * pool-states.ts has the states of a thread. These are those of the pool. `terminate` rejects the pending work and
+ * interrupts all threads, in any state.
  *
  * | state    | test                            | next state                                                              |
  * |----------|---------------------------------|-------------------------------------------------------------------------|
@@ -44,6 +30,7 @@ import type { Target, Task } from './pool-messages.ts';
 import type { Settings } from './pool-options.ts';
 import { ReplayLog } from './pool-replay.ts';
 import { SparePolicy } from './pool-spares.ts';
+import { hasPlace, isEnding } from './pool-states.ts';
 import { PoolThread, type ThreadListener } from './pool-thread.ts';
 import { type Parcel, Posted } from './pool-values.ts';
 import { createEvent, Waiter } from './pool-waiter.ts';
@@ -66,7 +53,7 @@ export class Scheduler {
   readonly #cpus = availableCpus();
   /** Oldest first, until they exit. */
   #threads: readonly PoolThread[] = [];
-  /** How many of them have given up their place, because they are replaced or ending. */
+  /** How many of them have given up their place, because they are replaced or leaving. */
   #replacedCount = 0;
   readonly #pending = new Set<Job | Broadcast>();
   /** What no thread has yet. Maps take turns, one chunk each; tasks that were withdrawn from a thread go first. */
@@ -257,7 +244,7 @@ export class Scheduler {
     if (this.#isUpdating || this.#entering.length > 1) return; // a getter of an argument has called the pool
     this.#isUpdating = true;
     do this.#dispatch();
-    while (this.#replaceStuck());
+    while (this.#replaceOverdue());
     this.#isUpdating = false;
     if (this.#resumeListening && this.#isOwedReply) {
       this.#resumeListening();
@@ -289,11 +276,12 @@ export class Scheduler {
       for (const thread of this.#threads) {
         if (thread.pinned.length > 0) thread.sendPinned();
         if (thread.isIdle) {
-          if (this.#isSpent(thread)) this.#retire(thread);
-          else if (thread.hasRoom) idle ??= thread; // the oldest, so that the others can time out
+          if (thread.hasRoom)
+            idle ??= thread; // the oldest, so that the others can time out
+          else if (thread.state === 'replaced' && !thread.isOnlyStreaming) thread.end('retire');
         } else if (thread.hasRoom) {
           if (!thread.isAbandoned && !(busy && busy.load <= thread.load)) busy = thread;
-        } else if (thread.isReplaying) replaying++;
+        } else if (thread.state === 'replaying') replaying++;
       }
       const hasVacancy = idle !== undefined || this.#canGrow;
       if (hasVacancy && !this.#first) this.#steal();
@@ -315,20 +303,11 @@ export class Scheduler {
     }
   }
 
-  /** Whether an idle thread should end. */
-  #isSpent(thread: PoolThread): boolean {
-    return (thread.isRetired || thread.idleTimer.hasExpired) && !thread.isOnlyStreaming && !thread.isEnding;
-  }
-
-  #retire(thread: PoolThread): void {
-    this.#vacate(thread);
-    thread.end('retire');
-  }
-
   /** Lets a new thread take its place. */
   #vacate(thread: PoolThread): void {
-    if (!thread.isReplaced) this.#replacedCount++;
-    thread.isRetired = thread.isReplaced = true;
+    if (hasPlace(thread.state)) this.#replacedCount++;
+    thread.vacate();
+    this.#handOnParts(thread);
   }
 
   get #canGrow(): boolean {
@@ -379,25 +358,28 @@ export class Scheduler {
     for (const thread of this.#threads) this.#requeue(thread.reclaim());
   }
 
-  /** Pins a call to each thread, and starts the missing ones. One that is terminated hands its call on when it exits. */
+  /** Pins a call to each thread, and starts the missing ones. One that is ending hands its call on to its successor. */
   #spread(broadcast: Broadcast): void {
-    for (const thread of this.#threads) if (!thread.isReplaced) thread.pinned.push(broadcast.createPart());
+    for (const thread of this.#threads) if (hasPlace(thread.state)) thread.pinned.push(broadcast.createPart());
     while (this.#canGrow && !broadcast.isOver) this.#start([broadcast.createPart()]);
     if (!broadcast.isOver) this.#replayLog.add(broadcast.request);
   }
 
-  /** Replaces stuck threads that hold up work, as `replaceWhen` defines it. Returns whether it did. */
-  #replaceStuck(): boolean {
-    if (!this.#threads.some((thread) => thread.isStuck)) return false;
-    const stuck = this.#threads.filter((thread) => thread.isStuck);
+  /** Replaces threads that take too long to end, and stuck ones that hold up work. Returns whether it did. */
+  #replaceOverdue(): boolean {
+    if (!this.#threads.some((thread) => thread.replaceTimer.hasExpired)) return false;
+    const slowToEnd = this.#threads.filter((thread) => thread.state === 'ending' && thread.replaceTimer.hasExpired);
+    const overdue = [...slowToEnd, ...this.#holdingUpWork()];
+    for (const thread of overdue) this.#vacate(thread);
+    return overdue.length > 0;
+  }
+
+  /** The stuck threads that are to be replaced, as `replaceWhen` defines it. */
+  #holdingUpWork(): PoolThread[] {
+    const stuck = this.#threads.filter((thread) => thread.state === 'stuck');
     const { threads, replaceWhen } = this.#settings;
     const isDue = replaceWhen === 'any' ? this.#hasPendingWork : stuck.length >= threads && this.#first !== undefined;
-    const replaced = stuck.filter((thread) => isDue || thread.pinned.some((call) => !call.isOver));
-    for (const thread of replaced) {
-      this.#vacate(thread);
-      this.#handOnParts(thread);
-    }
-    return replaced.length > 0;
+    return stuck.filter((thread) => isDue || thread.pinned.some((call) => !call.isOver));
   }
 
   /** Moves the parts of broadcasts that a thread will not run to a new thread. */
@@ -408,7 +390,7 @@ export class Scheduler {
 
   /** @param takeFailed - returns the tasks that fail if the thread cannot be created. */
   #start(parts: readonly PinnedCall[], takeFailed = (): readonly Task[] => parts): PoolThread | undefined {
-    const used = new Set(this.#threads.filter(({ isRetired }) => !isRetired).map(({ index }) => index));
+    const used = new Set(this.#threads.filter(({ state }) => hasPlace(state)).map(({ index }) => index));
     let index = 0;
     while (used.has(index)) index++;
     let thread: PoolThread;
@@ -426,7 +408,7 @@ export class Scheduler {
 
   /** The thread lacks its set-up. The work that it was started for fails, or the pool would start new threads forever. */
   #failReplay(thread: PoolThread, cause: unknown): void {
-    thread.isRetired = true;
+    if (!isEnding(thread.state)) thread.end('retire');
     const failed: Task[] = thread.pinned.splice(0).filter((call) => call instanceof Part);
     const entry = this.#first;
     if (failed.length === 0 && entry && !(entry.value instanceof Broadcast)) failed.push(this.#take(entry));
@@ -445,7 +427,7 @@ export class Scheduler {
     onEnding: (thread) => this.#vacate(thread),
     onExit: (thread, unstarted) => {
       this.#threads = this.#threads.filter((other) => other !== thread);
-      if (thread.isReplaced) this.#replacedCount--;
+      if (!hasPlace(thread.state)) this.#replacedCount--;
       this.#requeue(unstarted);
       this.#handOnParts(thread);
       this.#waiter.interrupt();
@@ -456,26 +438,23 @@ export class Scheduler {
   #setTimers(): void {
     const { threads, idleTimeoutMs, replaceAfterMs, abandonedTimeoutMs } = this.#settings;
     for (const thread of this.#threads) {
-      const { isAbandoned } = thread;
+      const { state, isAbandoned } = thread;
       if (isAbandoned) thread.graceTimer.start(abandonedTimeoutMs);
       else thread.graceTimer.reset();
-      if (thread.isIdle && !thread.isOnlyStreaming) thread.idleTimer.start(idleTimeoutMs);
+      if (state === 'idle' || state === 'timed-out') thread.idleTimer.start(idleTimeoutMs);
       else thread.idleTimer.reset();
-      // Exponential backoff: if tasks never end, the number of threads grows only with the logarithm of the time.
-      if (isAbandoned) thread.abandonedTimer.start(replaceAfterMs * 2 ** Math.floor(this.#stuckCount / threads));
-      else thread.abandonedTimer.reset();
+      // Exponential backoff: if tasks or threads never end, the number of threads grows only with the logarithm of the time.
+      if (state === 'abandoned' || state === 'stuck' || state === 'ending')
+        thread.replaceTimer.start(replaceAfterMs * 2 ** Math.floor(this.#replacedCount / threads));
+      else thread.replaceTimer.reset();
     }
-  }
-
-  /** The number of replaced threads that still run their task. */
-  get #stuckCount(): number {
-    return this.#threads.filter((thread) => thread.isReplaced && !thread.isEnding).length;
   }
 
   #endThreads(): void {
     // `close` cannot wait for a stream, because its caller may begin to read only afterwards.
     const awaited = this.#threads.filter((thread) => !thread.isOnlyStreaming);
     for (const thread of awaited) if (thread.isIdle) thread.end(this.isClosed ? 'close' : undefined);
+    if (this.isClosed) for (const thread of this.#threads) if (thread.isOnlyStreaming) thread.serveLastStreams();
     if (awaited.length === 0) {
       clearTimeout(this.#closeTimer);
       this.#settleClosed?.();

@@ -27,6 +27,7 @@ import {
   unreadable,
 } from './pool-messages.ts';
 import type { Settings } from './pool-options.ts';
+import { isEnding, type Phase, type ThreadState } from './pool-states.ts';
 import { discard, OpenStreams } from './pool-streams.ts';
 import { StateTimer } from './pool-timer.ts';
 import { type Parcel, Posted } from './pool-values.ts';
@@ -47,7 +48,7 @@ const MAX_REPLIES_AT_ONCE = 64;
 export interface ThreadListener {
   /** A reply was posted, which does not signal the event. */
   readonly onArrival: () => void;
-  /** One of its timers has expired, or one of its streams has finished. */
+  /** One of its timers has expired, one of its streams has finished, or it has begun to end after its idle timeout. */
   readonly onChange: () => void;
   /** It has crashed outside a task, or was terminated after `closeTimeoutMs`, so no call reports the error. */
   readonly onLoss: (error: Error) => void;
@@ -65,13 +66,9 @@ export class PoolThread {
   readonly index: number;
   /** The number of its tasks that are neither answered nor withdrawn. */
   load = 0;
-  /** Whether it takes no more tasks, and is to end once it is idle. */
-  isRetired = false;
-  /** Whether another thread may take its place, because it is stuck or ending. It is retired as well. */
-  isReplaced = false;
   /** For `idleTimeoutMs`, `replaceAfterMs` and the limit of an abandoned task. The scheduler starts and resets them. */
   readonly idleTimer: StateTimer;
-  readonly abandonedTimer: StateTimer;
+  readonly replaceTimer: StateTimer;
   readonly graceTimer: StateTimer;
   readonly #streams: OpenStreams;
   readonly #listener: ThreadListener;
@@ -95,7 +92,7 @@ export class PoolThread {
   /** Of the chunk that it was sent last. */
   #series: number | undefined;
   #hasReplied = false;
-  #isEnding = false;
+  #phase: Phase = 'working';
   /** Whether the pool has terminated it for a reason that it reports itself. */
   #isTerminated = false;
   #keepsAlive = true;
@@ -123,8 +120,8 @@ export class PoolThread {
     const entry = entryPoint('pool/pool-worker', POOL_WORKER);
     const transferList = [port2, seat.end.port];
     this.#worker = startWorker(entry, { ...settings.workerOptions(), workerData: seat, transferList });
-    this.idleTimer = new StateTimer(listener.onChange);
-    this.abandonedTimer = new StateTimer(listener.onChange);
+    this.idleTimer = new StateTimer(() => void this.#timeOut());
+    this.replaceTimer = new StateTimer(listener.onChange);
     this.graceTimer = new StateTimer(listener.onChange);
     this.#streams = new OpenStreams(listener.onChange);
     this.#listener = listener;
@@ -135,7 +132,7 @@ export class PoolThread {
       error = cause;
     });
     const forget = atProgramEnd({
-      settle: () => (this.#runsAbandonedTask || this.#servesStream ? undefined : this.#end.settle()),
+      settle: () => (this.#runsAbandonedTask || this.#servesStream ? undefined : this.#end.settle('close')),
       mayEndEarly: () => this.#end.isParked,
       needsLoop: () => this.#end.needsLoop || (this.#servesStream && !this.#runsAbandonedTask),
       end: () => {
@@ -143,6 +140,7 @@ export class PoolThread {
         this.end('close');
         return this.#end.whenEnded();
       },
+      isUsableAtExit: () => false,
       finish: () => this.#finishWithProgram(),
     });
     this.#worker.on('exit', (code) => {
@@ -151,17 +149,24 @@ export class PoolThread {
     });
   }
 
+  /** pool-states.ts has the table. */
+  get state(): ThreadState {
+    if (this.#phase !== 'working') return this.#phase;
+    if (this.isOnlyStreaming) return 'streaming';
+    if (this.isIdle) return this.idleTimer.hasExpired ? 'timed-out' : 'idle';
+    // A reply that the pool was too busy to read disproves that it is stuck.
+    if (this.isAbandoned) return this.replaceTimer.hasExpired && !this.hasReply ? 'stuck' : 'abandoned';
+    return this.#taskOf(this.#next - 1) instanceof Replay ? 'replaying' : 'busy';
+  }
+
+  /** Whether it has no task to run. A thread that is ending only keeps its pinned calls for its successor. */
   get isIdle(): boolean {
-    return this.load === 0 && this.pinned.length === 0;
+    return this.load === 0 && (this.pinned.length === 0 || isEnding(this.#phase));
   }
 
   /** Whether it has no task, but serves a stream that one has returned. */
   get isOnlyStreaming(): boolean {
     return !this.#streams.isEmpty && this.isIdle;
-  }
-
-  get isEnding(): boolean {
-    return this.#isEnding;
   }
 
   /** Whether it may be writing results to the shared memory of a map, also of one that has just been rejected. */
@@ -175,28 +180,18 @@ export class PoolThread {
     return this.#newest?.isOver === true;
   }
 
-  /** Whether it has been abandoned for too long. A reply that the pool was too busy to read disproves that. */
-  get isStuck(): boolean {
-    return this.abandonedTimer.hasExpired && !this.isRetired && this.#runsAbandonedTask;
-  }
-
   get #runsAbandonedTask(): boolean {
     return this.isAbandoned && !this.hasReply;
   }
 
   /** Such a thread must not park, because the program may still begin to read. */
   get #servesStream(): boolean {
-    return !this.#streams.isEmpty && !this.#isEnding;
-  }
-
-  /** Whether it is new, and will take a task once it has repeated the pool's broadcasts. */
-  get isReplaying(): boolean {
-    return this.#taskOf(this.#next - 1) instanceof Replay;
+    return !this.#streams.isEmpty && !isEnding(this.#phase);
   }
 
   /** Whether it takes another task, unless it is abandoned. */
   get hasRoom(): boolean {
-    return this.load < this.#window && this.pinned.length === 0 && !this.isRetired && this.#canSend;
+    return this.load < this.#window && this.pinned.length === 0 && this.#canSend;
   }
 
   get owesReply(): boolean {
@@ -222,7 +217,7 @@ export class PoolThread {
 
   /** A task may take two messages. */
   get #canSend(): boolean {
-    if (this.#isEnding || this.#sending || this.#unansweredBytes > MAX_UNANSWERED_BYTES) return false;
+    if (this.#phase !== 'working' || this.#sending || this.#unansweredBytes > MAX_UNANSWERED_BYTES) return false;
     return ((this.#next - this.#oldest) | 0) + 2 <= MAX_UNANSWERED;
   }
 
@@ -322,15 +317,39 @@ export class PoolThread {
     else this.#worker.unref();
   }
 
+  /** Gives up its place among the pool's `threads`. It gets no more tasks. */
+  vacate(): void {
+    this.#phase = isEnding(this.#phase) ? 'leaving' : 'replaced';
+  }
+
   /** Asks an idle thread to exit once its event loop is empty. */
   end(occasion: Occasion | undefined): void {
-    this.isRetired = this.#isEnding = true;
+    this.#beginEnding();
     this.#end.end(occasion);
+  }
+
+  /** Its pool is closed, and only its streams keep it from ending. */
+  serveLastStreams(): void {
+    this.#end.serveStreams();
+  }
+
+  #beginEnding(): void {
+    if (!isEnding(this.#phase)) this.#phase = this.#phase === 'replaced' ? 'leaving' : 'ending';
+  }
+
+  /** It is ended only once its event loop is empty, so that it can take tasks for as long as its module keeps it alive. */
+  async #timeOut(): Promise<void> {
+    while (this.state === 'timed-out') {
+      const change = this.#end.settle('retire');
+      if (change) await change;
+      else this.end('retire');
+    }
+    this.#listener.onChange();
   }
 
   /** Rejects its tasks, which are over unless `reason` is given. Returns whether this call interrupts one. */
   terminate(reason?: Error): boolean {
-    const interrupts = !this.#isEnding && !this.isIdle;
+    const interrupts = !isEnding(this.#phase) && !this.isIdle;
     if (reason) for (const task of this.#sent) task?.reject(reason);
     this.#streams.fail(
       reason ?? codedError('ERR_CROSSCORE_CLOSED', 'The pool has terminated the thread of this stream.'),
@@ -341,7 +360,7 @@ export class PoolThread {
   }
 
   #stop(): void {
-    this.isRetired = this.#isEnding = true;
+    this.#beginEnding();
     void this.#worker.terminate();
     this.#end.markTerminated();
   }
@@ -431,13 +450,12 @@ export class PoolThread {
   /** Fails the task that the thread was running, and returns those for other threads. */
   #exited(code: number, error: unknown): Task[] {
     const cause = error ?? codedError('ERR_CROSSCORE_THREAD_ENDED', `its thread ended with exit code ${code}`);
-    this.isRetired = true;
-    this.#isEnding = true;
+    this.#beginEnding();
     while (this.hasReply) this.receive(); // the `exit` event may arrive before the thread's last replies
     this.idleTimer.reset();
-    this.abandonedTimer.reset();
+    this.replaceTimer.reset();
     this.graceTimer.reset();
-    this.#streams.fail(cause);
+    this.#streams.fail(error ?? this.#end.loss ?? cause);
     Atomics.store(this.#status, IS_WRITING, 0); // [relaxed] the thread has ended; pairs with the load in isWriting
     this.#end.markEnded();
     const unstarted = this.#withdrawWaiting(0);

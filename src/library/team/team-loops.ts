@@ -125,6 +125,7 @@ export class TeamLoops {
       mayEndEarly: () => threads.needsLoop, // A team cannot start its threads again, so it otherwise stays usable.
       needsLoop: () => threads.needsLoop,
       end: () => this.close(false).catch(failAtProgramEnd),
+      isUsableAtExit: () => !threads.hasLostMember,
       finish: () => {
         if (this.#pending > 0 || nesting.isInLoop) return ignore; // The program has called process.exit(), or has crashed.
         this.#closing ??= Promise.resolve();

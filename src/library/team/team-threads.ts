@@ -62,6 +62,10 @@ export class TeamThreads {
     return this.#ends.some((end) => end.needsLoop) && this.#ends.every((end) => end.isSettled);
   }
 
+  get hasLostMember(): boolean {
+    return this.#ends.some((end) => end.hasEnded);
+  }
+
   /** Call it before each loop. */
   resume(): void {
     if (!this.#isSettling) return;
@@ -72,7 +76,7 @@ export class TeamThreads {
   /** For the program's end. Returns undefined once all members have parked or ended. */
   settle(): Promise<unknown> | undefined {
     this.#isSettling = true;
-    const waits = this.#ends.flatMap((end) => end.settle() ?? []);
+    const waits = this.#ends.flatMap((end) => end.settle('close') ?? []);
     announce(this.#memory.control);
     return waits.length > 0 ? Promise.all(waits) : undefined;
   }

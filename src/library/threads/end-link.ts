@@ -6,18 +6,19 @@
  *
  * | state      | the thread                                                                    | next state                 |
  * |------------|-------------------------------------------------------------------------------|----------------------------|
- * | WORKING    | takes work                                                                    | SETTLING, ENDING           |
- * | SETTLING   | finishes its background work, because the program has run out of work         | PARKED, WORKING, ENDING    |
+ * | WORKING    | takes work                                                                    | SETTLING, SERVING, ENDING  |
+ * | SETTLING   | finishes its background work, because its owner has no work for it            | PARKED, WORKING, ENDING    |
  * | PARKED     | blocks where a Worker would end, because the program may still use it         | WORKING, ENDING, LAST_TURN |
+ * | SERVING    | stays alive for the streams that it has returned, although its pool is closed | ENDING                     |
  * | ENDING     | exits once its event loop is empty                                            | ENDED                      |
- * | LAST_TURN  | does the same, while the owner blocks in an `exit` listener                   | ENDED                      |
+ * | LAST_TURN  | does the same, while the owner blocks at its own exit                         | ENDED                      |
  * | TERMINATED | is being terminated, which can follow any other state                         | ENDED                      |
  */
 import { scheduler } from 'node:timers/promises';
 import type { MessagePort } from 'node:worker_threads';
 import type { i32, Words } from '../../contract.ts';
-import { intercept } from './intercept.ts';
 import { STDOUT, writeOutputDirectly } from './output.ts';
+import { hookProcessEvent } from './process-events.ts';
 import { programEnd } from './program-end.ts';
 import { hasWorkers } from './threads.ts';
 
@@ -28,7 +29,7 @@ export interface EndLink {
 
 /** The words. NEEDS_LOOP is 1 if the parked thread has `beforeExit` listeners, whose work may need the owner's event loop. */
 export const [STATE, FAULT, NEEDS_LOOP, END_WORDS] = [0, 1, 2, 3];
-export const [WORKING, SETTLING, PARKED, ENDING, LAST_TURN, TERMINATED, ENDED] = [0, 1, 2, 3, 4, 5, 6];
+export const [WORKING, SETTLING, PARKED, SERVING, ENDING, LAST_TURN, TERMINATED, ENDED] = [0, 1, 2, 3, 4, 5, 6, 7];
 /** The faults, after which writes may be lost. */
 export const [CUT_OFF, CRASHED] = [1, 2];
 /** The owner's messages. The thread answers LIST with the names of its open resources. */
@@ -64,21 +65,17 @@ export function recordFault(words: Words, fault: i32): void {
  * @param onResume - is called when the thread is to take work again, and perhaps when it already does.
  */
 export function followOwner({ words, port }: EndLink, onResume?: () => void): void {
-  let canPark = false;
-
   function follow(): void {
     const state = stateIn(words);
-    if (state === WORKING) {
+    if (state === WORKING || state === SERVING) {
       port.ref();
-      onResume?.();
+      if (state === WORKING) onResume?.();
       return;
     }
     port.unref();
     if (state === LAST_TURN) reportDirectly();
-    if (state !== SETTLING || canPark) return;
-    canPark = true;
-    // If another package removes this wrapper, the thread ends instead of parking.
-    intercept(process, 'emit', (emit, [event]) => (event === 'beforeExit' && park() ? false : emit()));
+    // It comes first, because the pools and teams of a thread that goes on must not begin to end.
+    if (state === SETTLING) hookProcessEvent('beforeExit', park, 'first');
   }
 
   /** A blocked owner forwards no output, and gets no `error` event. */

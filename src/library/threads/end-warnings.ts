@@ -8,8 +8,8 @@ export const ANSWER_MS = 250;
 /** Why a thread ends. `retire`: its pool goes on without it. `close` is also the program's end. */
 export type Occasion = 'retire' | 'close' | 'terminate';
 
-/** Returns the names of a thread's open resources, or undefined if it has not answered. */
-type Answer = () => readonly string[] | undefined;
+/** Returns the names of a thread's open resources, `stream` if it serves one, or undefined if it has not answered. */
+type Answer = () => readonly string[] | 'stream' | undefined;
 
 /** The warnings of one pool or team. Each occasion has one, however many threads it concerns. */
 export class EndWarnings {
@@ -38,14 +38,22 @@ export class EndWarnings {
           ]
         : [
             `A thread of the ${this.owner} is still running ${seconds} s after it was asked to end, and the ${this.owner} goes on waiting for it.`,
-            describeAnswers(answers),
-            'Close or unref() what its module no longer needs. To terminate it, call close({ force: true }) or pass closeTimeoutMs.',
+            ...describeCauses(answers),
+            'To terminate it, call close({ force: true }) or pass closeTimeoutMs.',
           ];
     warnAtOnce('CROSSCORE_THREAD_KEPT_ALIVE', sentences.join(' '));
   }
 }
 
-function describeAnswers(answers: readonly ReturnType<Answer>[]): string {
+function describeCauses(answers: readonly ReturnType<Answer>[]): string[] {
+  const others = answers.filter((answer) => answer !== 'stream');
+  const ofModule = [describeResources(others), 'Close or unref() what its module no longer needs.'];
+  if (others.length === answers.length) return ofModule;
+  const ofStream = 'A stream that a task has returned is still open: read it to its end, cancel it or close it.';
+  return others.length === 0 ? [ofStream] : [...ofModule, ofStream];
+}
+
+function describeResources(answers: readonly (readonly string[] | undefined)[]): string {
   const open = new Set(answers.flatMap((answer) => answer ?? []));
   if (open.size > 0) return `Node.js reports these open resources: ${[...open].sort().join(', ')}.`;
   return answers.includes(undefined)

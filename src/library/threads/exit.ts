@@ -24,6 +24,11 @@ export function isExiting(): boolean {
   return (process as ExitingProcess)._exiting === true;
 }
 
+/** Node.js has read the exit code before a hook can set `process.exitCode`. Returns the code to pass on after the hooks. */
+export function failingCode(code: unknown): unknown {
+  return code === 0 && isExiting() ? Number(process.exitCode ?? 0) : code;
+}
+
 export function amongExitListeners(hook: Hook): void {
   if (hooks.among.size === 0) process.once('exit', (code) => run(hooks.among, code));
   hooks.among.add(hook);
@@ -38,8 +43,9 @@ export function afterExitListeners(hook: Hook): void {
 /** No listener can stay the last. After them, a thread calls `reallyExit`, or runs its microtasks if it has run out of work. */
 function scheduleLastHooks(code: number): void {
   if (!isExiting()) return;
-  intercept(process as ExitingProcess, 'reallyExit', (reallyExit) => {
+  intercept(process as ExitingProcess, 'reallyExit', (reallyExit, args) => {
     run(hooks.after, code);
+    args[0] = failingCode(args[0]);
     return reallyExit();
   });
   void Promise.resolve().then(() => run(hooks.after, code));

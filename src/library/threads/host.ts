@@ -14,7 +14,12 @@ export function idleMs(): number {
 
 /** Per-thread state that all copies of the package with this memory layout share. */
 export function perThread<T>(name: string, create: () => T): T {
-  const key = Symbol.for(`crosscore.${LAYOUT_VERSION}.${name}`);
+  return acrossVersions(`${LAYOUT_VERSION}.${name}`, create);
+}
+
+/** Per-thread state that all copies of the package share, whatever their layout. */
+export function acrossVersions<T>(name: string, create: () => T): T {
+  const key = Symbol.for(`crosscore.${name}`);
   const store = process as unknown as Record<symbol, T>;
   store[key] ??= create();
   return store[key];

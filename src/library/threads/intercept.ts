@@ -2,12 +2,12 @@ type Method = (...args: unknown[]) => unknown;
 
 /**
  * Runs `around` for each call of an object's method. The replacement is not enumerable, and looks up an inherited method at
- * each call, so overrides in a subclass and later spies on the prototype still work.
+ * each call, so overrides in a subclass and later spies on the prototype still work. `around` may change the arguments.
  */
 export function intercept<T extends object>(
   object: T,
   name: keyof T,
-  around: (call: () => unknown, args: readonly unknown[]) => unknown,
+  around: (call: () => unknown, args: unknown[]) => unknown,
 ): void {
   const own = Object.hasOwn(object, name) ? (object[name] as Method) : undefined;
   function value(this: unknown, ...args: unknown[]): unknown {

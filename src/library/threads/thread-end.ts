@@ -17,6 +17,7 @@ import {
   NEEDS_LOOP,
   PARKED,
   recordFault,
+  SERVING,
   SETTLING,
   STATE,
   setState,
@@ -71,6 +72,10 @@ export class ThreadEnd {
     return stateIn(this.#words) === PARKED;
   }
 
+  get hasEnded(): boolean {
+    return stateIn(this.#words) === ENDED;
+  }
+
   get isSettled(): boolean {
     return isSettled(stateIn(this.#words));
   }
@@ -92,21 +97,31 @@ export class ThreadEnd {
     );
   }
 
-  /** Call it before the thread gets work. Returns whether the program had run out of work. */
+  /** Call it before the thread gets work. Returns whether it had been asked to settle. */
   resume(): boolean {
-    const wasSettling = this.#asked === SETTLING;
-    if (wasSettling) this.#ask(WORKING);
-    return wasSettling;
+    if (this.#asked !== SETTLING) return false;
+    this.#ask(WORKING);
+    if (this.#watch?.occasion === 'retire') this.#watch = undefined;
+    return true;
   }
 
-  /** For the program's end. Returns a promise of the thread's next state, unless it has parked or ended. */
-  settle(): Promise<unknown> | undefined {
+  /**
+   * Lets the thread park once its event loop is empty, unless `resume` comes first. Returns a promise of its next state,
+   * unless it has parked or ended.
+   */
+  settle(occasion: Occasion): Promise<unknown> | undefined {
     if (this.#asked === WORKING) this.#ask(SETTLING);
     const state = stateIn(this.#words);
     if (isSettled(state)) return undefined;
-    this.#startWatch('close');
+    this.#startWatch(occasion);
     // pairs with the notify in changeState
     return Promise.resolve(Atomics.waitAsync(this.#words, STATE, state).value);
+  }
+
+  /** Starts the warning and the deadline of `close` for a thread that must stay alive until `end`. */
+  serveStreams(): void {
+    if (this.#asked === WORKING) this.#ask(SERVING);
+    this.#startWatch('close');
   }
 
   /** Lets the thread exit once its event loop is empty. Without an occasion, that may take any time without a warning. */
@@ -194,7 +209,7 @@ export class ThreadEnd {
 
   #askForResources(): void {
     this.#port.postMessage(LIST);
-    this.#warnings.expect(() => receiveMessageOnPort(this.#port)?.message);
+    this.#warnings.expect(() => (this.#asked === SERVING ? 'stream' : receiveMessageOnPort(this.#port)?.message));
   }
 
   #cutOff(): void {

@@ -1,5 +1,7 @@
 /** What docs/reference/api.md promises for a pool's calls, options and lifetime. The slow tests cover more cases. */
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { once } from 'node:events';
+import type { Worker } from 'node:worker_threads';
 import { afterAll, afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type PoolOptions, pool, transfer } from '../../../src/library/index.ts';
 import { settle } from './pending.ts';
@@ -128,7 +130,11 @@ describe('a pool of one thread', () => {
 
 describe('with fake timers', () => {
   let started = 0;
-  const countStart = (): void => void started++;
+  let newest: Worker;
+  const countStart = (message: unknown): void => {
+    started++;
+    newest = (message as { worker: Worker }).worker;
+  };
   beforeEach(() => {
     started = 0;
     subscribe('worker_threads', countStart);
@@ -163,6 +169,7 @@ describe('with fake timers', () => {
     // The thread ends when it is idle, and its successor fails to repeat this broadcast.
     await calls.broadcast('failAgain', new Int32Array(new SharedArrayBuffer(4)), { replay: true });
     vi.advanceTimersByTime(1000);
+    await once(newest, 'exit');
     await expect(calls.run('takeLog')).rejects.toMatchObject({ code: 'ERR_CROSSCORE_THREAD_START_FAILED' });
   });
 
