@@ -14,7 +14,8 @@ import { typeName } from '../memory/quoted.ts';
 import { Decoder } from '../values/decoder.ts';
 import { Encoder } from '../values/encoder.ts';
 import { type RecordMemory, recordMemoryOf } from '../values/encoding.ts';
-import { type RowFormat, STRING_ROWS } from './message-rows.ts';
+import { readUtf16 } from '../values/texts.ts';
+import { type ReadText, type RowFormat, STRING_ROWS } from './message-rows.ts';
 import { deserialize } from './message-values.ts';
 import {
   arrayNameOf,
@@ -105,11 +106,9 @@ export class Records {
     const { width, textCell, read } = this.declared ?? STRING_ROWS;
     const rows = (payload >> 1) + 1;
     const start = textCell < 0 || from === 0 ? 0 : cells[rows + (from - 1) * width + textCell] | 0;
-    const end = textCell < 0 ? 0 : cells[rows + (to - 1) * width + textCell] | 0;
     const textAt = CELL_BYTES * (rows + this.countOf(payload, form) * width);
-    const unit = form & WIDE ? 2 : 1;
-    const text = start === end ? '' : this.bytes.toString(encodingOf(form), textAt + unit * start, textAt + unit * end);
-    return read(cells, rows + from * width, to - from, text, start);
+    const end = textCell < 0 ? 0 : cells[rows + (to - 1) * width + textCell] | 0;
+    return read(cells, rows + from * width, to - from, this.#textReader(form, textAt, start, end), start);
   }
 
   /** Copies a record's typed array to the start of `into`, and returns its number of elements. Throws if it does not fit. */
@@ -127,6 +126,16 @@ export class Records {
       );
     copyArray(bytesOf(into), 0, this.bytes.subarray(4 * payload, 4 * payload + messageBytes));
     return length;
+  }
+
+  /** For the characters from `start` to before `end` of the text that begins at the byte `textAt`. */
+  #textReader(form: i32, textAt: i32, start: i32, end: i32): ReadText {
+    const { bytes } = this;
+    // In a slice, every string would take two bytes per character, also if only one of them needs that.
+    if (form & WIDE) return (from, to) => readUtf16(bytes, textAt + 2 * from, to - from);
+    // Slices take 16 bytes more than strings of their own, but half the time.
+    const text = start === end ? '' : bytes.toString('latin1', textAt + start, textAt + end);
+    return (from, to) => text.slice(from - start, to - start);
   }
 
   #readValues(payload: i32, from: i32, to: i32): unknown[] {

@@ -16,11 +16,14 @@ import { BATCH, TEXT } from './messages.ts';
 /** Stores a message's cells from `row` on, and returns `text` with its strings appended. */
 type WriteRow = (message: unknown, cells: number[], row: i32, text: string) => string;
 
+/** Returns the characters of a batch's text from `from` to before `to`. */
+export type ReadText = (from: i32, to: i32) => string;
+
 /**
- * The messages of `count` rows from the cell `at` on. `text` is their part of the batch's text, which begins at `start`.
+ * The messages of `count` rows from the cell `at` on. Their part of the batch's text begins at `start`.
  * Its reads of cells are plain: the receiver has acquired the record.
  */
-type ReadRows = (cells: Float64Array, at: i32, count: i32, text: string, start: i32) => unknown[];
+type ReadRows = (cells: Float64Array, at: i32, count: i32, readText: ReadText, start: i32) => unknown[];
 
 export interface RowFormat {
   readonly form: i32;
@@ -43,11 +46,11 @@ export const STRING_ROWS: RowFormat = {
   width: 1,
   textCell: 0,
   write: writeString,
-  read(cells, at, count, text, start) {
+  read(cells, at, count, readText, start) {
     const messages = new Array<string>(count);
-    for (let i = 0, from = 0; i < count; i++) {
-      const to = (cells[at + i] - start) | 0;
-      messages[i] = text.slice(from, to);
+    for (let i = 0, from = start; i < count; i++) {
+      const to = cells[at + i] | 0;
+      messages[i] = readText(from, to);
       from = to;
     }
     return messages;
@@ -135,23 +138,23 @@ function generateRead(fields: Fields, offsets: readonly i32[], width: i32): Read
   const record = recordSource(fields, (i, type) => {
     const at = `row + ${offsets[i]}`;
     if (isBigInt(type)) return `bigIntAt(cells, ${at})`;
-    if (type === 'string') return `text.slice(from, (from = (cells[${at}] - start) | 0))`;
+    if (type === 'string') return `readText(from, (from = cells[${at}] | 0))`;
     return type === 'boolean' ? `cells[${at}] !== 0` : `numberAt(cells, ${at})`;
   });
   const body = `const messages = new Array(count);
-    for (let i = 0, row = at, from = 0; i < count; i++, row += ${width}) messages[i] = ${record};
+    for (let i = 0, row = at, from = start; i < count; i++, row += ${width}) messages[i] = ${record};
     return messages;`;
-  return generate(fields, { bigIntAt, numberAt }, `(cells, at, count, text, start) => { ${body} }`);
+  return generate(fields, { bigIntAt, numberAt }, `(cells, at, count, readText, start) => { ${body} }`);
 }
 
 function interpretRead(fields: Fields, offsets: readonly i32[], width: i32): ReadRows {
   const entries = Object.entries(fields);
-  return (cells, at, count, text, start) => {
-    let from = 0;
+  return (cells, at, count, readText, start) => {
+    let from = start;
     const valueAt = (type: FieldType, cell: i32): unknown => {
       if (isBigInt(type)) return bigIntAt(cells, cell);
       if (type !== 'string') return type === 'boolean' ? cells[cell] !== 0 : cells[cell];
-      const string = text.slice(from, cells[cell] - start);
+      const string = readText(from, cells[cell] | 0);
       from += string.length;
       return string;
     };

@@ -167,7 +167,7 @@ function takeArraySnapshots(arrays: readonly unknown[][], kinds: ReadonlyMap<obj
 /** Whether it is mostly empty or has named properties. @param count - the number of its values. */
 function isSparse(array: readonly unknown[], count: number): boolean {
   if (count > array.length || array.length > (count + 1) * MAX_HOLES_PER_ELEMENT) return true;
-  return array.includes(undefined) && count > array.filter(() => true).length;
+  return array.includes(undefined) && count > array.reduce<number>((elements) => elements + 1, 0);
 }
 
 /** Moves the boxed numbers of a cloned array to one that is built element by element, and so has them unboxed. */

@@ -17,6 +17,7 @@ import { type Collection, type Fields, fillCollection, type Key, type Notes, typ
 import {
   cloneAsPlain,
   copyByKeys,
+  hasObjectPrototype,
   hasOwnGetter,
   isDense,
   isHandle,
@@ -119,8 +120,7 @@ export class Copy implements Packed {
     // A channel reads through a proxy, because looking for one would slow down its encoder.
     if (!this.#rules.refuse && types.isProxy(part)) this.#reject(part, key);
     if (Array.isArray(part)) return this.#copyArray(part, depth + 1);
-    // This is several times as fast as asking for the prototype. The plain objects that it misses only take longer.
-    return part.constructor === Object
+    return hasObjectPrototype(part)
       ? this.#copyFields(part, key, depth + 1)
       : this.#copyInstance(part, holder, key, depth + 1);
   }
@@ -155,8 +155,6 @@ export class Copy implements Packed {
       if (Object.prototype.hasOwnProperty.call(copy, name)) this.#notePrimitive(field, name);
       count++;
     }
-    // In Node.js 20, the constructor of an iterator is Object.
-    if (count === 0 && !isPlainObject(object)) return this.#copyOpaque(object, key);
     this.size += count;
     return this.objects.add(object, copy);
   }

@@ -14,6 +14,7 @@ import {
   LATIN_1,
   NULL,
   OBJECT,
+  OTHER,
   type RecordMemory,
   recordMemoryOf,
   TAG_BITS,
@@ -21,15 +22,13 @@ import {
   TYPED_ARRAY,
   UTF_16,
 } from './encoding.ts';
-import { readKeyList } from './key-lists.ts';
+import { addLayout, createDictionary, findLayout, needsLayout } from './layouts.ts';
+import { readKey, readLatin1, readUtf16 } from './texts.ts';
 
-/**
- * Reading text costs a call into Node.js, so short strings are slices of a window of this many bytes. A string may keep its
- * whole window in memory.
- */
-const WINDOW_BYTES = 512;
-/** A string up to this length is not worth a new window. */
-const MAX_JOINED_LENGTH = 8;
+const TAG_MASK = (1 << TAG_BITS) - 1;
+/** The one byte of a float's token, and the length of both. */
+const FLOAT_TOKEN = (FLOAT << TAG_BITS) | OTHER;
+const FLOAT_BYTES = 9;
 
 /** Decodes a record that has not travelled, as `takeText` has returned it. */
 export function decoderOf(record: string): Decoder {
@@ -40,10 +39,6 @@ export class Decoder {
   readonly #memory: RecordMemory;
   readonly #end: number;
   #at: number;
-  #window = '';
-  #windowAt = 0;
-  #wideWindow = '';
-  #wideWindowAt = 0;
 
   /**
    * @param at - where one of the record's values begins.
@@ -59,7 +54,7 @@ export class Decoder {
   next(): unknown {
     const token = this.#nextToken();
     const operand = token >> TAG_BITS;
-    switch (token & ((1 << TAG_BITS) - 1)) {
+    switch (token & TAG_MASK) {
       case INTEGER:
         return (operand >> 1) ^ -(operand & 1);
       case LATIN_1:
@@ -100,12 +95,13 @@ export class Decoder {
 
   #nextToken(): number {
     const { bytes } = this.#memory;
-    let token = 0;
-    for (let shift = 0; ; shift += 7) {
-      const byte = bytes[this.#at++];
+    let byte = bytes[this.#at++];
+    let token = byte & 0x7f;
+    for (let shift = 7; byte > 0x7f; shift += 7) {
+      byte = bytes[this.#at++];
       token |= (byte & 0x7f) << shift;
-      if (byte <= 0x7f) return token;
     }
+    return token;
   }
 
   #nextFloat(): number {
@@ -114,36 +110,38 @@ export class Decoder {
   }
 
   #nextLatin1(length: number): string {
-    const at = this.#at;
     this.#at += length;
-    if (this.#at > this.#windowAt + this.#window.length) {
-      if (length <= MAX_JOINED_LENGTH) return joinCharacters(this.#memory.bytes, at, this.#at);
-      this.#window = this.#readWindow(at, 'latin1');
-      this.#windowAt = at;
-    }
-    return this.#window.slice(at - this.#windowAt, this.#at - this.#windowAt);
+    return readLatin1(this.#memory.bytes, this.#at - length, length);
   }
 
   #nextUtf16(length: number): string {
     const at = alignedTo(2, this.#at);
     this.#at = at + 2 * length;
-    if (this.#at > this.#wideWindowAt + 2 * this.#wideWindow.length) {
-      this.#wideWindow = this.#readWindow(at, 'utf16le');
-      this.#wideWindowAt = at;
-    }
-    const start = (at - this.#wideWindowAt) >> 1;
-    return this.#wideWindow.slice(start, start + length);
+    return readUtf16(this.#memory.bytes, at, length);
   }
 
-  /** The window begins with the string that has just been skipped, and has all of it. */
-  #readWindow(start: number, encoding: BufferEncoding): string {
-    const end = Math.max(this.#at, Math.min(this.#end, start + WINDOW_BYTES));
-    return this.#memory.bytes.toString(encoding, start, end);
-  }
-
+  /** An array that grows by `push` would keep room for at least 16 more elements. */
   #nextArray(length: number): unknown[] {
-    const array: unknown[] = [];
-    while (array.length < length) array.push(this.next());
+    if (this.#areFloats(length)) return this.#nextFloats(length);
+    const array = new Array<unknown>(length);
+    for (let i = 0; i < length; i++) array[i] = this.next();
+    return array;
+  }
+
+  #areFloats(count: number): boolean {
+    const { bytes } = this.#memory;
+    const end = this.#at + count * FLOAT_BYTES;
+    for (let at = this.#at; at < end; at += FLOAT_BYTES) if (bytes[at] !== FLOAT_TOKEN) return false;
+    return true;
+  }
+
+  /** V8 does not box the numbers, because this code sees no other elements. */
+  #nextFloats(length: number): number[] {
+    const { view } = this.#memory;
+    const first = this.#at + 1;
+    const array = new Array<number>(length);
+    for (let i = 0; i < length; i++) array[i] = view.getFloat64(first + i * FLOAT_BYTES, true);
+    this.#at += length * FLOAT_BYTES;
     return array;
   }
 
@@ -158,14 +156,27 @@ export class Decoder {
   #nextObject(): object {
     const place = this.#memory.view.getUint16(this.#at, true);
     this.#at += 2;
-    return readKeyList(this.#memory, (this.#end >> 2) - place).createObject(this);
+    const listAt = (this.#end >> 2) - place;
+    return findLayout(this.#memory.words, listAt)?.createObject(this) ?? this.#nextUnfamiliar(listAt);
   }
-}
 
-function joinCharacters(bytes: Uint8Array, start: number, end: number): string {
-  let text = '';
-  let at = start;
-  for (; at + 4 <= end; at += 4) text += String.fromCharCode(bytes[at], bytes[at + 1], bytes[at + 2], bytes[at + 3]);
-  for (; at < end; at++) text += String.fromCharCode(bytes[at]);
-  return text;
+  #nextUnfamiliar(listAt: number): object {
+    const { words } = this.#memory;
+    const valuesAt = this.#at;
+    this.#at = 4 * (listAt + 1);
+    const keys = new Array<string>(this.#nextToken() >> TAG_BITS);
+    for (let i = 0; i < keys.length; i++) keys[i] = this.#nextKey();
+    const listEnd = alignedTo(4, this.#at) >> 2;
+    this.#at = valuesAt;
+    if (!needsLayout(words[listAt], keys.length)) return createDictionary(keys, this);
+    return addLayout(keys, words, listAt, listEnd).createObject(this);
+  }
+
+  #nextKey(): string {
+    const token = this.#nextToken();
+    const length = token >> TAG_BITS;
+    if ((token & TAG_MASK) === UTF_16) return this.#nextUtf16(length);
+    this.#at += length;
+    return readKey(this.#memory.bytes, this.#at - length, length);
+  }
 }

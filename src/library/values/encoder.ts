@@ -34,7 +34,7 @@ import {
 } from './encoding.ts';
 import { isError } from './errors.ts';
 import { MAX_LIST_WORDS, Shape } from './key-lists.ts';
-import { isHandle, isOrdinary, isPlainObject, isSimpleArray } from './parts.ts';
+import { hasObjectPrototype, isHandle, isOrdinary, isSimpleArray } from './parts.ts';
 
 export interface EncoderRules {
   /** Of a record. It is at most MAX_OPERAND. */
@@ -53,6 +53,8 @@ export interface EncoderRules {
 const MAX_DEPTH = 200;
 /** Searching this many objects one by one is faster than hashing them. */
 const MAX_SEARCHED = 64;
+/** Allocating room for this many objects at once is faster than growing an empty array. */
+const USUAL_OBJECT_COUNT = 8;
 /** Up to this length, a loop copies a string faster than a call into Node.js. */
 const MAX_LOOPED_LENGTH = 40;
 /** The same goes for the words of a record. */
@@ -95,7 +97,8 @@ export class Encoder {
   readonly #lists: (readonly number[])[] = [];
   #listWords = 0;
   /** The objects of the current value, as a tree cannot refer to one twice. */
-  #seen: object[] = [];
+  readonly #seen = new Array<object>(USUAL_OBJECT_COUNT);
+  #seenCount = 0;
   #furtherSeen: Set<object> | undefined;
 
   constructor(rules: EncoderRules) {
@@ -123,7 +126,7 @@ export class Encoder {
   add(value: unknown): boolean {
     const at = this.#at;
     const listCount = this.#lists.length;
-    if (at > 0) this.#seen = [];
+    this.#seenCount = 0;
     this.#furtherSeen = undefined;
     if (this.#add(value, 0) && this.length <= this.#rules.maxBytes) return true;
     this.#at = at;
@@ -268,8 +271,7 @@ export class Encoder {
     if (depth > MAX_DEPTH || !this.#isNew(object)) return false;
     if (!this.#rules.readsProxies && types.isProxy(object)) return false;
     if (Array.isArray(object)) return this.#addElements(object, depth);
-    // This is several times as fast as asking for the prototype.
-    if (object.constructor === Object) return this.#addFields(object, depth);
+    if (hasObjectPrototype(object)) return this.#addFields(object, depth);
     if (ArrayBuffer.isView(object)) return this.#addView(object);
     if (!types.isDate(object)) return isOrdinaryInstance(object) && this.#addFields(object, depth);
     this.#addFloat(DATE, readTime(object));
@@ -278,9 +280,10 @@ export class Encoder {
 
   #isNew(object: object): boolean {
     const seen = this.#seen;
-    if (seen.length < MAX_SEARCHED) {
-      for (let i = 0; i < seen.length; i++) if (seen[i] === object) return false;
-      seen.push(object);
+    const count = this.#seenCount;
+    if (count < MAX_SEARCHED) {
+      for (let i = 0; i < count; i++) if (seen[i] === object) return false;
+      seen[this.#seenCount++] = object;
       return true;
     }
     this.#furtherSeen ??= new Set(seen);
@@ -297,6 +300,11 @@ export class Encoder {
     const start = this.#at;
     for (let i = 0; i < length; i++) {
       const element = elementAt.call(array, i);
+      // A call of `#add` would box the number.
+      if (typeof element === 'number' && this.#at <= this.#end) {
+        this.#addNumber(element);
+        continue;
+      }
       if (element === undefined && !Object.hasOwn(array, i)) return false;
       if (!this.#add(element, depth)) return false;
       if (i > 0 || length < MIN_LIST_LENGTH) continue;
@@ -317,20 +325,34 @@ export class Encoder {
       if (++this.#parts > this.#rules.maxParts || !this.#add(object[key as never], depth)) return false;
       shape = shape.followedBy(key);
     }
-    // In Node.js 20, the constructor of an iterator is Object.
-    if (this.#at === placeAt + 2 && !isPlainObject(object)) return false;
     if (shape.recordId !== this.#id && !this.#addKeyList(shape)) return false;
     this.#memory.view.setUint16(placeAt, shape.place, true);
     return true;
   }
 
   #addKeyList(shape: Shape): boolean {
-    const words = shape.words();
+    if (shape.words === undefined && !this.#encodeKeys(shape)) return false;
+    const words = shape.words!;
     this.#lists.push(words);
     this.#listWords += words.length;
     shape.recordId = this.#id;
     shape.place = this.#listWords;
     return this.#listWords <= MAX_LIST_WORDS;
+  }
+
+  /** It borrows the memory after the values. */
+  #encodeKeys(shape: Shape): boolean {
+    const keys = shape.keys();
+    const valuesEnd = this.#at;
+    if (!this.#reserve(0)) return false;
+    this.#padTo(4);
+    const start = this.#at;
+    this.#addToken(ARRAY, keys.length);
+    for (let i = 0; i < keys.length; i++) if (!this.#addString(keys[i])) return false;
+    this.#padTo(4);
+    shape.keepList(this.#memory.words, start >> 2, this.#at >> 2);
+    this.#at = valuesEnd;
+    return true;
   }
 
   #addView(view: ArrayBufferView): boolean {

@@ -16,7 +16,7 @@ export function describePart(part: unknown): string {
   if (isHandle(part)) return (part as { kind: string }).kind;
   const type = typeName(part);
   if (type !== 'Object') return type;
-  const instance = `an instance of ${part.constructor?.name}`;
+  const instance = `an instance of ${Object.getPrototypeOf(part)?.constructor?.name}`;
   return Object.keys(part).length > 0 ? instance : `${instance} without public fields`;
 }
 

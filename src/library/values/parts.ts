@@ -8,6 +8,16 @@ import { cloneValue } from './clone.ts';
 const MAX_LISTED_LENGTH = 128;
 const WITHOUT_ELEMENTS = { maxArrayLength: 0, depth: 0, showHidden: false, customInspect: false, getters: false };
 
+/** Whether it is a plain object of this realm. Reading `constructor` would be faster, but a field may have that name. */
+export function hasObjectPrototype(object: object): boolean {
+  return Object.getPrototypeOf(object) === Object.prototype;
+}
+
+/** An assignment may call an inherited setter, or fail if a prototype is frozen. */
+export function defineField(object: object, key: string, value: unknown): void {
+  Object.defineProperty(object, key, { value, writable: true, enumerable: true, configurable: true });
+}
+
 /** It may be of another realm. */
 export function isPlainObject(object: object): boolean {
   const prototype = Object.getPrototypeOf(object);
@@ -16,10 +26,16 @@ export function isPlainObject(object: object): boolean {
 
 /** Whether it is a plain object or an instance of one of the program's classes, whose clone has its fields and nothing else. */
 export function isOrdinary(object: object): boolean {
-  // The platform's objects have the name of a global class, no fields, or `constructor` as a field.
+  // The platform's objects have the name of a global class, no fields, or their class in a field.
   const hasTag = Object.prototype.toString.call(object) !== '[object Object]';
   if (hasTag && typeName(object) in globalThis) return false;
-  return (Object.keys(object).length > 0 && !Object.hasOwn(object, 'constructor')) || isPlainObject(object);
+  return (Object.keys(object).length > 0 && !hasClassInField(object)) || isPlainObject(object);
+}
+
+/** As an ordinary field, the function could not be copied anyway. */
+function hasClassInField(object: object): boolean {
+  const field = Object.getOwnPropertyDescriptor(object, 'constructor');
+  return field?.enumerable === true && typeof field.value === 'function';
 }
 
 export function hasOwnGetter(object: object): boolean {
@@ -41,7 +57,8 @@ export function isDense(array: readonly unknown[]): boolean {
 /** Whether `slice` copies all of it, and is the fastest way to do so. */
 export function isSimpleArray(array: readonly unknown[]): boolean {
   const { length } = array;
-  if (array.constructor !== Array) return false;
+  // `slice` reads `constructor`, which may be a field.
+  if (Object.hasOwn(array, 'constructor') || array.constructor !== Array) return false;
   if (length <= MAX_LISTED_LENGTH) return isDense(array);
   // With `in`, V8 would convert the caller's array to the most general kind that this line has seen.
   const mayBeSparse = !(Object.hasOwn(array, length >>> 1) && Object.hasOwn(array, length >>> 2));
@@ -65,8 +82,7 @@ export function readableFields(object: object): object {
 export function copyByKeys(array: readonly unknown[]): unknown[] {
   const copy = new Array(array.length);
   for (const [key, value] of Object.entries(array)) {
-    if (key === '__proto__')
-      Object.defineProperty(copy, key, { value, writable: true, enumerable: true, configurable: true });
+    if (key in Array.prototype) defineField(copy, key, value);
     else copy[key as never] = value;
   }
   return copy;

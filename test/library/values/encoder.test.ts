@@ -33,7 +33,7 @@ const strings = fc.oneof(
   fc.string(),
   fc.string({ unit: units }),
   fc
-    .tuple(fc.constantFrom(0, 11, 12, 15, 31, 32, 255, 511, 512, 2047, 2048), units)
+    .tuple(fc.constantFrom(0, 3, 4, 15, 27, 28, 39, 40, 255, 2047, 2048), units)
     .map(([n, last]) => 'a'.repeat(n) + last),
 );
 const keys = fc.oneof(strings, fc.constantFrom('__proto__', 'toString', 'toJSON', '0', '7', '-1', '4294967295', ''));
@@ -55,6 +55,7 @@ const { tree } = fc.letrec((tie) => ({
     { maxDepth: 4 },
     leaves,
     fc.array(tie('tree'), { maxLength: 5 }),
+    fc.array(fc.double(), { maxLength: 5 }),
     fc.array(fc.tuple(keys, tie('tree')), { maxLength: 5 }).map(Object.fromEntries),
   ),
 }));
@@ -71,6 +72,16 @@ test('any other value is either left to V8, or arrives as its structured clone',
     return 'encoded';
   });
   expect(new Set(outcomes).size).toBe(2);
+});
+
+test('an object is the same however often its keys have come', () => {
+  const wide = Array.from({ length: 40 }, (_, at) => `column ${at}`);
+  const lists = [[], ['3', '70000'], ['3', '__proto__', '007'], ['é', '€'], wide, [...wide, 'valueOf', '__proto__']];
+  for (const names of lists) {
+    const value = Object.fromEntries(names.map((name, at) => [name, [at]]));
+    const copies = roundTrip(Array.from({ length: 1100 }, () => structuredClone(value))) as object[];
+    expect(new Set(copies.map(structureOf))).toEqual(new Set([structureOf(value)]));
+  }
 });
 
 test('each value of a record can be decoded by itself, also after the encoder has given up on the next', () => {

@@ -118,6 +118,33 @@ describe.for(Object.entries(ROUND_TRIPS))('%s', ([name, roundTrip]) => {
       expect(copy.cause).toStrictEqual({ status: 503, url: '/' });
   });
 
+  test('a field named constructor changes nothing about the copy of its object', async () => {
+    class Car {
+      failure = Object.assign(new Error('stalled'), { code: 'E_FUEL', constructor: Object });
+      lap = 1;
+    }
+    const car = Object.assign(new Car(), { constructor: 'Ferrari' });
+    const byName = Object.assign(new Map([['a', 1]]), { constructor: Object });
+    const holey = Object.assign(new Array(3).fill(1, 2), { constructor: 'Lotus' });
+    const arriving = roundTrip({ car, byName, holey });
+    car.lap = 2;
+    for (const copy of (await arriving) as { car: typeof car; byName: unknown; holey: unknown[] }[]) {
+      expect([copy.car.constructor, copy.car.lap, { ...copy.car.failure }]).toEqual(['Ferrari', 1, { code: 'E_FUEL' }]);
+      expect(copy.byName).toEqual(new Map([['a', 1]]));
+      expect(Object.entries(copy.holey).flat()).toEqual(['2', 1, 'constructor', 'Lotus']);
+    }
+  });
+
+  test('a getter named constructor runs as often as any other', async () => {
+    const counts = { constructor: 0, other: 0 };
+    for (const name of ['constructor', 'other'] as const) {
+      const field = { get: () => ++counts[name], enumerable: true };
+      await roundTrip(Object.defineProperty({}, name, field));
+      await roundTrip(Object.defineProperty([1], name, field));
+    }
+    expect(counts.constructor).toBe(counts.other);
+  });
+
   test.for<[string, () => unknown]>([
     ['Promise', () => Promise.resolve()],
     ['WeakMap', () => new WeakMap()],
