@@ -3,7 +3,13 @@ import { channel, pool } from '../../../src/library/index.ts';
 
 const COUNT = 1500;
 const list = <T>(length: number, create: (at: number) => T): T[] => Array.from({ length }, (_, at) => create(at));
-const record = (name: string, values: unknown[]) => Object.fromEntries(values.map((value, at) => [name + at, value]));
+
+/** It is a hash table, so the receiver finds no hidden class for its keys. */
+function record(name: string, values: unknown[]): object {
+  const object = Object.create(null);
+  for (const [at, value] of values.entries()) object[name + at] = value;
+  return object;
+}
 
 const KINDS: Record<string, (id: number) => unknown> = {
   'short arrays': (id) => list(20, (at) => (at % 2 ? [id + 0.5, at + 0.5] : [id, 'a', null])),
@@ -49,12 +55,15 @@ const cloneAll = (values: unknown[]): unknown[] => values.map((value) => structu
 const ratios: [string, number][] = [];
 for (const [kind, create] of Object.entries(KINDS)) {
   const values = list(COUNT, create);
-  const cloned = bytesOf(cloneAll(values));
+  const received = new Map<string, number>();
   for (const [name, copy] of Object.entries(TRANSPORTS)) {
     const copies = await copy(values);
     await new Promise(setImmediate); // The settled promises refer to the copies until then.
-    ratios.push([`${kind}, ${name}`, bytesOf(copies) / cloned]);
+    received.set(name, bytesOf(copies));
   }
+  // This comes last, because it creates the hidden classes.
+  const cloned = bytesOf(cloneAll(values));
+  for (const [name, bytes] of received) ratios.push([`${kind}, ${name}`, bytes / cloned]);
 }
 const lines = list(COUNT, (at) => `${at}`.padEnd(400, at % 20 ? 'x' : '€'));
 ratios.push(['a few wide strings, sendMany', bytesOf(sendAll(lines)) / bytesOf(cloneAll(lines))]);
