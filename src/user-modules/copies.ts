@@ -31,6 +31,24 @@ export interface Differences {
   readonly losses: readonly Loss[];
 }
 
+/** The model checker has its own ports and shared memory, which only look like classes of the user's. */
+export interface Platform {
+  /** Whether the value is not copied part by part. */
+  isOpaque(value: object): boolean;
+  isView(value: object): boolean;
+  hasSharedMemory(value: object): boolean;
+  /** Those that a thread's copy is known to have. */
+  readonly keptPrototypes: readonly object[];
+}
+
+const NODE: Platform = {
+  // A port is transferred, not copied.
+  isOpaque: (value) => types.isProxy(value) || Object.getPrototypeOf(value) === MessagePort.prototype,
+  isView: ArrayBuffer.isView,
+  hasSharedMemory: (value) => sharedRanges(value, types.isProxy).length > 0,
+  keptPrototypes: [MessageChannel.prototype],
+};
+
 export const CREATE_IN_THREAD =
   'Create it in a variable of the module instead, which each thread has for itself: const data = create(); threads: [() => use(data)].';
 
@@ -40,19 +58,18 @@ const WRAP_IN_THREAD =
 /** The library's objects have these, and each thread opens them. */
 const LIBRARY_FIELDS = ['id', 'kind', 'layout', 'words'];
 
-export function partsOf(data: unknown): Parts {
+export function partsOf(data: unknown, { isOpaque, isView }: Platform = NODE): Parts {
   const parts = new Map<object, string>();
   const add = (value: unknown, path: string): void => {
-    if (typeof value !== 'object' || value === null || types.isProxy(value) || parts.has(value)) return;
-    if (Object.getPrototypeOf(value) === MessagePort.prototype) return; // it is transferred, not copied
-    if (!LIBRARY_FIELDS.every((field) => Object.hasOwn(value, field))) parts.set(value, path);
+    if (typeof value !== 'object' || value === null || isOpaque(value) || parts.has(value)) return;
+    if (isView(value) || !LIBRARY_FIELDS.every((field) => Object.hasOwn(value, field))) parts.set(value, path);
   };
   add(data, 'setup()');
   for (const [part, path] of parts) {
     if (types.isMap(part) || types.isSet(part))
       for (const element of [...collectionEntries(part)].flat()) add(element, `${path}[…]`);
     else if (types.isNativeError(part)) add(ownValue(part, 'cause'), `${path}.cause`);
-    else if (!ArrayBuffer.isView(part))
+    else if (!isView(part))
       for (const [key, value] of ownEntries(part))
         if (typeof value === 'object') add(value, /^\d+$/.test(key) ? `${path}[${key}]` : `${path}.${key}`);
   }
@@ -75,28 +92,33 @@ export function restoreKinds({ buffers, dictionaries, frozen }: Kinds): void {
 }
 
 export function differencesOf(parts: Parts): Differences {
-  const kept = new Set<unknown>([null, Object.prototype, Array.prototype, Buffer.prototype, MessageChannel.prototype]);
+  const fault = copyFault(parts);
+  if (fault) return { fault, losses: [] };
   const losses: Loss[] = [];
   for (const [part, path] of parts) {
-    const prototype = Object.getPrototypeOf(part);
-    if (!kept.has(prototype) && !copiedPrototypes(part).includes(prototype))
-      return { fault: lostClass(part, path), losses };
-    kept.add(prototype);
-    const isPlain = prototype === Object.prototype || prototype === null;
-    const getter = isPlain && Object.keys(part).find((key) => isAccessor(part, key));
-    if (getter) {
-      const fault = `${path}.${getter} is a getter, but a thread’s copy has only its value. ${CREATE_IN_THREAD}`;
-      return { fault, losses };
-    }
     const keys = unclonedKeys(part).map(String);
     if (keys.length > 0) losses.push({ part, path, keys });
   }
   return { losses };
 }
 
-function lostClass(instance: object, path: string): string {
+/** Returns why the copy of a part cannot stand in for it, and what to do. */
+export function copyFault(parts: Parts, platform: Platform = NODE): string | undefined {
+  const kept = new Set([null, Object.prototype, Array.prototype, Buffer.prototype, ...platform.keptPrototypes]);
+  for (const [part, path] of parts) {
+    const prototype = Object.getPrototypeOf(part);
+    if (!kept.has(prototype) && !copiedPrototypes(part).includes(prototype)) return lostClass(part, path, platform);
+    kept.add(prototype);
+    const isPlain = prototype === Object.prototype || prototype === null;
+    const getter = isPlain && Object.keys(part).find((key) => isAccessor(part, key));
+    if (getter) return `${path}.${getter} is a getter, but a thread’s copy has only its value. ${CREATE_IN_THREAD}`;
+  }
+  return undefined;
+}
+
+function lostClass(instance: object, path: string, { hasSharedMemory }: Platform): string {
   const name = nameOfClass(Object.getPrototypeOf(instance));
-  const cure = sharedRanges(instance, types.isProxy).length > 0 ? WRAP_IN_THREAD : CREATE_IN_THREAD;
+  const cure = hasSharedMemory(instance) ? WRAP_IN_THREAD : CREATE_IN_THREAD;
   return `${path} is an instance of ${name}, but a thread’s copy loses that class. ${cure}`;
 }
 

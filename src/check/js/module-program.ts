@@ -14,6 +14,8 @@ export interface ModuleProgram extends Pick<Program, 'name' | 'isQuick' | 'race'
   readonly unusedHelpers?: ReadonlySet<Helper>;
   /** Why the runs so far have left out some of the user's code. */
   readonly omissions?: ReadonlySet<string>;
+  /** Why the user's data cannot be checked, once a run has found that. */
+  readonly copyFaults?: ReadonlySet<string>;
   /** Those of the runs so far. */
   readonly remarks?: ReadonlySet<string>;
 }

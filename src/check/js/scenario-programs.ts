@@ -9,9 +9,11 @@ import {
   type Scenario as UserScenario,
 } from '../../user-modules/scenario.ts';
 import type { ScenarioShape } from '../../user-modules/shape.ts';
+import { copyFaultIn } from './copy-fault.ts';
 import { bodies, type ModuleProgram } from './module-program.ts';
 import { ObjectOpener } from './open-objects.ts';
 import { threadName } from './programs/program.ts';
+import { running } from './running.ts';
 import type { Scenario, Self } from './scenario.ts';
 
 const RETURNS_GENERATOR =
@@ -47,10 +49,10 @@ export function programOf(shape: ScenarioShape, point: SetupOptions, inTurn: boo
     for (const helper of unusedHelpers) onRead(exported, helper.key, () => unusedHelpers.delete(helper));
     return exported as T;
   };
-  const omissions = new Set<string>();
+  const found = { omissions: new Set<string>(), copyFaults: new Set<string>() };
   const isMain = shape.threads === 0;
-  const scenario = { ...(isMain ? ofMain(own) : ofThreads(shape, point, own, inTurn, omissions)), allowsPendingWaits };
-  return { name, isQuick: true, scenario, unusedHelpers, omissions, ...(!isMain && { row: { shape, point } }) };
+  const scenario = { ...(isMain ? ofMain(own) : ofThreads(shape, point, own, inTurn, found)), allowsPendingWaits };
+  return { name, isQuick: true, scenario, unusedHelpers, ...found, ...(!isMain && { row: { shape, point } }) };
 }
 
 /** A property that cannot be observed, as in a frozen object, counts as read. */
@@ -74,13 +76,20 @@ function ofThreads(
   point: SetupOptions,
   own: (self: Self) => UserScenario,
   inTurn: boolean,
-  omissions: Set<string>,
+  { omissions, copyFaults }: Record<'omissions' | 'copyFaults', Set<string>>,
 ): Scenario {
   const { threads } = point;
   const opener = new ObjectOpener();
+  let isCopyFaithful = false; // `setup` is deterministic, so one run decides
   return {
     setup(self) {
       const shared = opener.register(shape.options.length > 0 ? own(self).setup({ ...point }) : own(self).setup());
+      const fault = isCopyFaithful ? undefined : copyFaultIn(shared);
+      if (fault) {
+        copyFaults.add(fault);
+        running().giveUp(`has data that cannot be copied: ${fault}`);
+      }
+      isCopyFaithful = true;
       return { shared, kinds: kindsOf(partsOf(shared)) };
     },
     prepare(sent) {

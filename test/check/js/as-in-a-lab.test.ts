@@ -55,3 +55,40 @@ test('each thread count and each grouped scenario is a program, and a Buffer sta
     export const group = { text: { setup: () => Buffer.from('a'), threads: [(bytes) => assert.equal(String(bytes), 'a')] } };`);
   expect(passed.map(({ program }) => program)).toEqual(['counts threads=1', 'counts threads=3', 'group.text']);
 });
+
+const CELL = 'new Int32Array(new SharedArrayBuffer(4))';
+
+test.for([
+  [
+    'an instance with shared memory',
+    `new (class Stock { cell = ${CELL}; get left() { return this.cell[0]; } })()`,
+    /setup\(\) is an instance of Stock.*Return its shared memory in a plain object/,
+  ],
+  [
+    'an instance deep in the data',
+    `({ cell: ${CELL}, rules: new Map([[1, [new (class Limit {})()]]]) })`,
+    /setup\(\)\.rules\[…\]\[0\] is an instance of Limit.*variable of the module/,
+  ],
+  ['a subclass of a shared view', 'new (class Cells extends Int32Array {})(new SharedArrayBuffer(4))', /of Cells/],
+  ['a getter', `({ cell: ${CELL}, get left() { return this.cell[0]; } })`, /setup\(\)\.left is a getter/],
+] as const)('a scenario is rejected if its data has %s', async ([, data, message]) => {
+  const scenario = `export default { setup: () => ${data}, threads: [(data) => { if (data.left) data.cell[0]--; }] };`;
+  await expect(checked(scenario)).rejects.toThrow(message);
+});
+
+test('data whose classes survive the copy is checked', async () => {
+  const passed = await checked(`import { MessageChannel } from 'node:worker_threads';
+    import { mutex } from 'crosscore';
+    const shared = () => new SharedArrayBuffer(8);
+    export default {
+      setup: () => ({
+        count: setup(),
+        views: [shared(), new DataView(shared()), new BigInt64Array(shared()), Buffer.from(shared()), new Uint8Array(2)],
+        others: [new Date(0), /a/, new RangeError('a'), new Set([new Map()]), Object.create(null), new ArrayBuffer(1)],
+        channel: new MessageChannel(),
+        lock: mutex(),
+      }),
+      threads: [({ count }) => add(count)],
+    };`);
+  expect(passed).toHaveLength(1);
+});
