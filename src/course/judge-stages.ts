@@ -47,7 +47,7 @@ export async function judgeStages(
   /** Rungs that count something. */
   const counting: string[] = [];
   let hasPassed = false;
-  let failed = null as Failed | null;
+  let failed = null as (Failed & Pick<Rung, 'property'>) | null;
   try {
     for (const rungs of ladders)
       for await (const result of judgeFile({ ...found, exercise: { ...exercise, rungs } }, path, {
@@ -56,7 +56,7 @@ export async function judgeStages(
       })) {
         const { rung, outcome } = result;
         hasPassed = outcome.verdict === 'pass';
-        if (outcome.verdict === 'fail') failed = outcome;
+        if (outcome.verdict === 'fail') failed = { ...outcome, property: result.property };
         if (outcome.verdict === 'pass' && Object.keys(outcome.costs ?? {}).length > 0) counting.push(rung);
         onRung(result);
       }
@@ -85,7 +85,7 @@ export async function judgeStages(
 
   if (failed?.story?.kind === 'threads' && !isGrading) {
     const { playableOf } = await import('./counterexample/playable.ts');
-    const playable = playableOf(exercise, failed.story, failed.sentence);
+    const playable = playableOf(exercise, failed.story, failed.sentence, failed.property);
     if (playable) report({ kind: 'playable', playable });
   }
 

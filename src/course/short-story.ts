@@ -1,7 +1,7 @@
 /** Leaves out of a failing execution what explains nothing. */
 import type { Failure, TraceStep } from '../check/explore/exploration.ts';
 import { OP } from '../check/explore/thread-code.ts';
-import type { Call } from '../check/program.ts';
+import { type Call, type Program, resultText } from '../check/program.ts';
 
 /**
  * @param untold - names of words that are constant, or one thread's own: steps on them only make the story longer.
@@ -31,6 +31,21 @@ export function shortened(failure: Failure, untold: readonly string[], takeSelf:
     begun.delete(thread);
   }
   return { ...failure, steps: shown, culprits: failure.culprits.map((at) => places.get(at) as number) };
+}
+
+/** The model checker gives a call without a result the value 0, which a learner would take for that of its last step. */
+export function withoutResultsOf(
+  names: readonly string[],
+  program: Program,
+  failure: Failure,
+): { program: Program; failure: Failure } {
+  const textOf = (call: Call, result: number): string =>
+    names.includes(call.name) ? '' : resultText(program, call, result);
+  const steps = failure.steps.map((step) => ({
+    ...step,
+    returned: step.returned.map((done) => ({ ...done, text: textOf(done.call, done.result) })),
+  }));
+  return { program: { ...program, resultText: textOf }, failure: { ...failure, steps } };
 }
 
 /** The column shows the thread's index. The only producer and the only consumer of a ring both have the index 0. */

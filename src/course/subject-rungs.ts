@@ -16,7 +16,7 @@ import { ORIGINS, type Origin } from './counterexample/origin.ts';
 import type { Effort, Failed, Rung, Story } from './exercise.ts';
 import { inPlainWords } from './failure-words.ts';
 import { withEndlessHoles } from './open-holes.ts';
-import { shortened } from './short-story.ts';
+import { shortened, withoutResultsOf } from './short-story.ts';
 
 export interface EveryOrder<S extends AnySubject> extends Pick<Rung, 'name' | 'property'> {
   /** From the smallest to the largest: the first that fails is shown. */
@@ -44,7 +44,7 @@ export function everyOrder<S extends AnySubject>(rung: EveryOrder<S>): Rung<S> {
       for (const options of [{ races: false }, {}] as const)
         for (const one of planned) {
           const { exploration, complaint } = examine(one, { ...options, seed: 1, sources });
-          if (exploration.failure) return failedWith(exploration.failure, one, path, rung);
+          if (exploration.failure) return failedWith({ failure: exploration.failure, planned: one }, path, rung);
           if (complaint !== null) return { verdict: 'unknown', sentence: `${one.program.name}: ${complaint}.` };
         }
       return { verdict: 'pass' };
@@ -59,30 +59,38 @@ export function sourcesOf(path: string): Sources {
 
 /** A counterexample, as the author of the file at `path` sees it. */
 export function failedWith(
-  whole: Failure,
-  planned: Origin['planned'],
+  { failure: given, planned: asPlanned, isWatched }: Omit<Origin, 'sources'>,
   path: string,
   { untold, explain, diagnose, causeOf }: Pick<EveryOrder<AnySubject>, 'untold' | 'explain' | 'diagnose' | 'causeOf'>,
 ): Failed {
-  const todo = withEndlessHoles(path, readFileSync(path, 'utf8')).todoAt(whole);
+  const todo = withEndlessHoles(path, readFileSync(path, 'utf8')).todoAt(given);
   if (todo) return todo;
-  const cause = causeOf?.(whole, planned.program);
-  const found = cause ? cutShort({ planned, sources: sourcesOf(path), failure: whole }, cause) : whole;
-  const failure = shortened(found, untold, operationsWithSelf(planned.program, sourcesOf(path)));
+  const sources = sourcesOf(path);
+  const { takeSelf, returnNothing } = operationsOf(asPlanned.program, sources);
+  const { program, failure: whole } = withoutResultsOf(returnNothing, asPlanned.program, given);
+  const planned = { ...asPlanned, program };
+  const cause = causeOf?.(whole, program);
+  const found = cause ? cutShort({ planned, sources, failure: whole }, cause) : whole;
+  const failure = shortened(found, untold, takeSelf);
   const returned = failure.kind === 'not-linearizable' && failure.steps.at(-1)?.returned.at(-1);
-  const sentence = cause?.sentence ?? diagnose?.(found, planned.program) ?? (returned && explain?.(returned));
+  const sentence = cause?.sentence ?? diagnose?.(found, program) ?? (returned && explain?.(returned));
   const failed: Failed = sentence ? { verdict: 'fail', sentence } : inPlainWords(failure, path);
   const story: Story = { kind: 'threads', failure: { ...failure, sentence: failed.sentence } };
-  ORIGINS.set(story, { planned, sources: sourcesOf(path), failure: found });
+  ORIGINS.set(story, { planned, sources, failure: found, isWatched });
   return { ...failed, story };
 }
 
-/** The names of the driver's functions whose last number is the parameter `self`. */
-function operationsWithSelf(program: Program, sources: Sources): string[] {
+/** The names of the driver's functions whose last number is the parameter `self`, and of those without a result. */
+function operationsOf(program: Program, sources: Sources): Record<'takeSelf' | 'returnNothing', string[]> {
   const { driver } = new Library(program, sources);
-  return [...driver.functions]
-    .filter(([, node]) => signatureOf(driver, node).params.findLast(({ isWords }) => !isWords)?.name === 'self')
-    .map(([name]) => name);
+  const takeSelf: string[] = [];
+  const returnNothing: string[] = [];
+  for (const [name, node] of driver.functions) {
+    const { params, hasResult } = signatureOf(driver, node);
+    if (params.findLast(({ isWords }) => !isWords)?.name === 'self') takeSelf.push(name);
+    if (!hasResult) returnNothing.push(name);
+  }
+  return { takeSelf, returnNothing };
 }
 
 const SECONDS: Readonly<Record<Effort, number>> = { quick: 0.3, default: 0.5, thorough: 30 };

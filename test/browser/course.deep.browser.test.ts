@@ -33,7 +33,7 @@ describeInBrowser('the page of an attempt in a browser', ({ folder, visit }) => 
     const { exercise } = await exerciseOf('1.1');
     const { replace } = exercise.mistakes.find(({ name }) => name === 'publishes before the slot is written')!;
     const playable = await withFailure('1.1', { replace }, /^two threads$/, (one) =>
-      playableOf(exercise, one!.story!, one!.sentence),
+      playableOf(exercise, one!.story!, one!.sentence, ''),
     );
     const path = join(folder(), 'play.html');
     writeFileSync(path, await counterexamplePage(playable!));

@@ -2,15 +2,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { gamesOf } from '../../src/check/play/page/games.ts';
-import { Session } from '../../src/check/play/session.ts';
 import type { AnySubject } from '../../src/contract.ts';
 import { ORIGINS } from '../../src/course/counterexample/origin.ts';
-import { programFrom } from '../../src/course/counterexample/plain-program.ts';
-import { playableOf } from '../../src/course/counterexample/playable.ts';
+import { exerciseFolders, exerciseIn } from '../../src/course/find.ts';
 import { storyText } from '../../src/course/story-text.ts';
 import { withWordNames } from '../../src/kernel/word-names.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
+import { expectNoAcquittal, stepperOf } from './stepper.ts';
 import { exerciseOf, verdictOf, withFailure } from './variants.ts';
 
 const inferred = (path: string) => withWordNames({ path, spec: { layout: {} } as AnySubject }).spec.layout;
@@ -44,35 +42,28 @@ test('a diagnosis names a word that the layout does not list', async () => {
   expect(await verdictOf('1.1', { replace })).toContain('another thread uses TAIL');
 });
 
-test.for(['1.1', '1.2', '2.3', '5.1', '5.4', '13.1', '14.1'])(
-  'the page replays the counterexamples of %s, and finds wrong results and races itself',
-  async (id) => {
-    const { exercise } = await exerciseOf(id);
+const exercises = (await Promise.all(exerciseFolders().map(exerciseIn))).map(({ exercise }) => exercise);
+
+// Only a file in the kernel dialect has interleavings to step through.
+test.for(exercises.filter(({ writes, mistakes }) => writes === 'subject' && mistakes.length > 0))(
+  'the page replays the counterexamples of $id, and calls none of its mistakes correct',
+  async (exercise) => {
     let played = 0;
     for (const { name, replace, rung } of exercise.mistakes)
-      await withFailure(id, { replace }, new RegExp(`^${rung}$`), (failed) => {
-        if (failed?.story?.kind !== 'threads') return;
-        const { failure } = ORIGINS.get(failed.story)!;
-        const playable = JSON.parse(JSON.stringify(playableOf(exercise, failed.story, failed.sentence)));
-        if (failure.steps.length > 5000) return expect(playable).toBe(null);
-        const { data, advance } = playable.written;
-        const drafts = [{ tier: 'quick', program: programFrom(playable.program) }] as const;
-        const [game] = gamesOf(data, drafts, new Function(`return [${advance}]`)());
-        const session = new Session(game);
-        expect(session.open(data.start.schedule), name).toBe(true);
-        expect(session.schedule, name).toBe(data.start.schedule);
+      await withFailure(exercise.id, { replace }, new RegExp(`^${rung}$`), (failed) => {
+        const failure = failed?.story && ORIGINS.get(failed.story)?.failure;
+        if (!failure) return;
+        const stepper = stepperOf(exercise, failed);
+        if (failure.steps.length > 5000) return expect(stepper).toBe(null);
+        const { session, data } = stepper!;
+        expect(session.schedule, name).toBe(data.start!.schedule);
         const shown = ({ steps }: typeof session | typeof failure) =>
           steps.map(({ word, after, returned }) => [word, after, returned.map(({ text }) => text)]);
         expect(shown(session), name).toEqual(shown(failure));
-        const isChecked = failure.kind === 'race' || (failure.kind === 'not-linearizable' && !game.ignoresResults);
-        if (isChecked)
-          expect(
-            session.faults.map(({ kind }) => kind),
-            name,
-          ).toContain(failure.kind);
+        expectNoAcquittal(stepper!, name);
         played++;
       });
-    expect(played).toBeGreaterThan(0);
+    if (['1.1', '1.2', '2.3', '5.1', '5.4', '13.1', '14.1'].includes(exercise.id)) expect(played).toBeGreaterThan(0);
   },
 );
 

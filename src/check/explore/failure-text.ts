@@ -3,7 +3,7 @@
  */
 import { fitWidth, padWidth, wrapWidth } from '../../io/text-width.ts';
 import type { Failure, TraceStep } from './exploration.ts';
-import { callText, stepText } from './step-text.ts';
+import { callText, returnText, stepText } from './step-text.ts';
 
 /** A step does not fit into a narrower column. */
 const LEAST_COLUMN = 18;
@@ -96,8 +96,7 @@ function cell(step: TraceStep, width: number): string[] {
   const read = step.readsFrom === null ? '' : `, from ${step.readsFrom}`;
   const woken = step.wokenBy === null ? '' : `, woken by ${step.wokenBy}`;
   add(`${stepText(step)}${read}${woken}${step.place ? ` (${step.place})` : ''}`);
-  for (const { thread, call, text } of step.returned)
-    add(thread === step.thread ? `returns ${text}` : `(${call.name} of thread ${thread} returns ${text})`);
+  for (const returned of step.returned) add(returnText(returned, step));
   return lines;
 }
 

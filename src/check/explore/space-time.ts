@@ -3,7 +3,7 @@ import { renderDocument } from '../../io/html/document.ts';
 import { type Html, html } from '../../io/html/html.ts';
 import type { Failure, TraceStep } from './exploration.ts';
 import { failureText } from './failure-text.ts';
-import { callText, stepText } from './step-text.ts';
+import { callText, returnText, stepText } from './step-text.ts';
 
 const LANE = 250;
 /** On a phone the lanes stand close together, and all labels in one column beside them. */
@@ -60,9 +60,9 @@ function diagram(failure: Failure, isNarrow: boolean): Html {
       texts.push(html`<line class="leader" x1="${laneAt(step.thread) + 6}" y1="${y}" x2="${x - 2}" y2="${y}"/>`);
     texts.push(html`<text class="muted" x="${LEFT - 34}" y="${y + 4}" text-anchor="end">${index}</text>`);
     label(stepText(step), failure.culprits.includes(index) ? 'at-fault' : '');
-    for (const { thread, call, text } of step.returned) {
+    for (const returned of step.returned) {
       y += ROW * 0.7;
-      label(thread === step.thread ? `returns ${text}` : `${call.name} of ${thread} returns ${text}`, 'muted');
+      label(returnText(returned, step), 'muted');
     }
     y += ROW;
   }

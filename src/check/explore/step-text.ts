@@ -1,5 +1,5 @@
 /** Describes a step, for tables and diagrams. */
-import type { TraceStep } from './exploration.ts';
+import type { Returned, TraceStep } from './exploration.ts';
 import { OP } from './thread-code.ts';
 
 const NAMES: Readonly<Record<number, string>> = {
@@ -41,6 +41,12 @@ export function stepText({ event, op, word, sleeps, ...step }: TraceStep): strin
     default:
       return `${NAMES[op]} ${word} ${before} → ${after}`;
   }
+}
+
+/** `tryPop returns 7`. It names the call, so that nobody takes the value for the result of the step. */
+export function returnText({ thread, call, text }: Returned, step: TraceStep): string {
+  const owner = thread === step.thread ? '' : ` of thread ${thread}`;
+  return `${call.name}${owner} returns ${text}`.trimEnd();
 }
 
 /** `tryPush(0, 7)`. */

@@ -6,6 +6,4 @@ export interface Game extends Prepared, Events {
   readonly isCorrect?: true;
   /** Its threads can spin forever, and it is small enough to search for that after each step. */
   readonly canHang?: boolean;
-  /** The page has no model with which to check the results of its operations. */
-  readonly ignoresResults?: boolean;
 }

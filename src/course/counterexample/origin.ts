@@ -7,6 +7,8 @@ import type { Story } from '../exercise.ts';
 export interface Origin {
   readonly planned: Pick<Planned, 'program' | 'spurious' | 'crashes'>;
   readonly sources: Sources;
+  /** A watcher or a script of the grader has checked rules that the program does not state. */
+  readonly isWatched?: boolean | undefined;
   /** With all of its steps, also those that the story leaves out. */
   readonly failure: Failure;
 }

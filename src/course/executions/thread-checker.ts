@@ -36,13 +36,16 @@ export class Counterexample extends Error {
   readonly situation: string;
   /** Threads were allowed to wake spuriously. */
   readonly spurious: boolean;
+  /** As in `Origin`. */
+  readonly isWatched: boolean;
 
-  constructor(failure: Failure, program: Program, situation = '', spurious = false) {
+  constructor(failure: Failure, program: Program, { situation = '', spurious = false, isWatched = false }) {
     super(failure.sentence);
     this.failure = failure;
     this.program = program;
     this.situation = situation;
     this.spurious = spurious;
+    this.isWatched = isWatched;
   }
 }
 
@@ -76,7 +79,7 @@ export class ThreadChecker {
     if (typeof found === 'string') return;
     // A wrong result explains more than the data race that precedes it.
     const wrong = found.kind === 'race' ? search(false) : found;
-    throw new Counterexample(typeof wrong === 'string' ? found : wrong, program, '', spurious);
+    throw new Counterexample(typeof wrong === 'string' ? found : wrong, program, { spurious });
   }
 
   /** Checks `runs` random interleavings of up to eight threads, each observed by a new watcher. */
@@ -159,5 +162,5 @@ function reported(run: () => void, situation = ''): void {
 function counterexampleOf({ machine, path, fault }: Violation, situation: string): Counterexample {
   const failure =
     fault.kind === 'race' ? traceOf(machine, bothInside(machine, path), '') : traceOf(machine, path, '', fault);
-  return new Counterexample(failure, machine.program, situation);
+  return new Counterexample(failure, machine.program, { situation, isWatched: true });
 }

@@ -28,7 +28,7 @@ export function executionStage<S extends AnySubject>(stage: ExecutionStage<S>): 
       } catch (error) {
         if (!(error instanceof Counterexample)) throw error;
         const planned = { program: error.program, ...(error.spurious && { spurious: error.spurious }) };
-        const failed = failedWith(error.failure, planned, path, { ...stage, untold: hidden });
+        const failed = failedWith({ ...error, planned }, path, { ...stage, untold: hidden });
         return { ...failed, sentence: `${failed.sentence} ${error.situation}`.trimEnd() };
       }
     },

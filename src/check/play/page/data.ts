@@ -12,6 +12,8 @@ export interface PlayData {
   readonly files: readonly SourceFile[];
   /** The programs are an exercise's puzzles. Without `showsSolutions`, the page offers no search that solves them. */
   readonly exercise?: { readonly showsSolutions: boolean };
+  /** The page cannot check the grader's rules, so it judges no order and offers no search. */
+  readonly onlySteps?: boolean;
   /** The page is in a frame, so it has no address to copy. */
   readonly isEmbedded?: boolean;
   /** Where the page begins if its address does not say it. `verdict`: what a grader says about that schedule. */
@@ -31,7 +33,6 @@ export interface ProgramData extends Events {
   readonly identity: string;
   readonly isCorrect?: true;
   readonly canHang?: boolean;
-  readonly ignoresResults?: boolean;
   /** The structure's initial words if it has been used before: pairs of word and value. */
   readonly used?: readonly (readonly [number, number])[];
   readonly threads: readonly ThreadData[];

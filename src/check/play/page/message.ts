@@ -18,7 +18,8 @@ export interface Message {
 const HOW = 'You choose which thread takes the next step; the others stand still.';
 
 /** What a player does, and what for. */
-export function goalText({ program, spurious, isCorrect }: Session['game']): string {
+export function goalText({ program, spurious, isCorrect }: Session['game'], onlySteps = false): string {
+  if (onlySteps) return `${HOW} Only the grader can check this rule: ${program.promise}`;
   if (program.promise !== undefined)
     return `${HOW} ${isCorrect ? 'Every order keeps this promise:' : 'Can an order break this promise?'} ${program.promise}`;
   const wrong =
@@ -47,11 +48,20 @@ export function standing(session: Session, best: number | null): Message {
     return {
       mood: 'good',
       title: 'It held.',
-      text: `All threads have ended${session.game.ignoresResults ? '' : ', and every result is right'}. Go back and try another order.`,
+      text: 'All threads have ended, and every result is right. Go back and try another order.',
     };
+  return { mood: 'calm', text: (steps.length > 0 && pendingFault(session)) || lastStepText(session) };
+}
+
+/** Takes the place of `standing` in a page that only steps. */
+export function unjudged(session: Session): Message {
+  const end = 'No thread can continue. This page does not judge the order, so compare the values with the rule above.';
+  return { mood: 'calm', text: session.hasEnded ? end : lastStepText(session) };
+}
+
+function lastStepText({ steps }: Session): string {
   const last = steps.at(-1);
-  if (!last) return { mood: 'calm', text: 'Press a thread, or its number, to begin.' };
-  return { mood: 'calm', text: pendingFault(session) ?? `Thread ${last.thread}: ${stepText(last)}` };
+  return last ? `Thread ${last.thread}: ${stepText(last)}` : 'Press a thread, or its number, to begin.';
 }
 
 /** For a fault that no single execution shows: from its end on, threads run forever. */

@@ -6,7 +6,7 @@ import type { PlayData } from './data.ts';
 import { element, setText } from './element.ts';
 import { listenToKeys } from './keys.ts';
 import { type Link, linkText, readLink, showLink } from './link.ts';
-import { broken, claimed, goalText, type Message, outlook, standing, unbroken, wayText } from './message.ts';
+import { broken, claimed, goalText, type Message, outlook, standing, unbroken, unjudged, wayText } from './message.ts';
 import { Playback } from './playback.ts';
 import { ProgramView } from './program-view.ts';
 import { Searching } from './searching.ts';
@@ -72,7 +72,7 @@ export class Player {
     threads.root.replaceWith(this.#view.threads.root);
     panels.replaceWith(this.#view.panels);
     this.#select.value = String(this.#games.indexOf(game));
-    this.#goal.textContent = goalText(game);
+    this.#goal.textContent = goalText(game, this.#data.onlySteps);
     this.#update();
   }
 
@@ -101,7 +101,7 @@ export class Player {
     this.#view.update();
     this.refreshAnswers();
     const best = this.#best.get(session.game);
-    const given = message ?? this.#verdict();
+    const given = message ?? this.#verdict() ?? (this.#data.onlySteps ? unjudged(session) : undefined);
     this.#say(given ?? standing(session, best ?? null));
     showLink(this.#link());
     if (!given && best === undefined && session.faults.length > 0) this.#findBest();

@@ -2,7 +2,7 @@
 
 import { counted } from '../../../io/counted.ts';
 import type { TraceStep } from '../../explore/exploration.ts';
-import { callText, stepText } from '../../explore/step-text.ts';
+import { callText, returnText, stepText } from '../../explore/step-text.ts';
 import type { Session } from '../session.ts';
 import { arrowPaths } from './arrows.ts';
 import { element, setText } from './element.ts';
@@ -44,13 +44,7 @@ export class StepsView {
   #row(step: TraceStep, index: number): HTMLElement {
     const { thread, begins, returned } = step;
     const text = element('span', {}, element('i'), stepText(step));
-    const results = returned.map((one) =>
-      element(
-        'small',
-        {},
-        one.thread === thread ? `returns ${one.text}` : `${one.call.name} of ${one.thread} returns ${one.text}`,
-      ),
-    );
+    const results = returned.map((done) => element('small', {}, returnText(done, step)));
     const go = element(
       'button',
       { title: `To step ${index + 1}`, click: () => this.#goTo(index + 1) },

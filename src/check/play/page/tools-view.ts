@@ -14,8 +14,8 @@ export interface ToolActions {
   copyLink(): void;
 }
 
-export function isOffered(action: keyof ToolActions, { exercise, isEmbedded }: PlayData): boolean {
-  if (action === 'askOutlook' || action === 'showShortest') return exercise?.showsSolutions ?? true;
+export function isOffered(action: keyof ToolActions, { exercise, isEmbedded, onlySteps }: PlayData): boolean {
+  if (action === 'askOutlook' || action === 'showShortest') return !onlySteps && (exercise?.showsSolutions ?? true);
   if (action === 'claimHolds' || action === 'showAnswer') return exercise !== undefined;
   return action !== 'copyLink' || !isEmbedded;
 }
