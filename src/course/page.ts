@@ -7,6 +7,7 @@ import { pageScripts } from '../report/page/chart-scripts.ts';
 import { chartData, drawView } from '../report/page/section.ts';
 import type { Judgement } from './judgement.ts';
 import { lawView } from './law-view.ts';
+import { stagesOf } from './parts.ts';
 import { part, renderEvidence, renderResult, renderRung, type ShownExercise } from './result-view.ts';
 
 export interface CoursePage extends Judgement {
@@ -30,8 +31,8 @@ export const MARK_CAUSES: URL = new URL('../net/diagram-script.ts', import.meta.
 
 export function coursePage(source: CoursePage): string {
   const { exercise, results, curves, command, handout, next, play } = source;
-  const { id, title, task, rungs } = exercise;
-  const last = results.at(-1);
+  const { id, title, task, rungs, parts } = exercise;
+  const stages = stagesOf(parts, results);
   const shown = curves ? [drawView('law-chart', curves, lawView(curves))] : [];
   const body = html`<a class="skip" href="#content">Skip to the result</a>
 <header>
@@ -41,8 +42,8 @@ export function coursePage(source: CoursePage): string {
 ${(handout || next) && html`<nav class="handouts" aria-label="Handouts">${handout && html`<a href="${handout.href}">Handout</a>`} ${next && html`<a href="${next.href}" rel="next">Next exercise: ${next.title}</a>`}</nav>`}
 </header>
 <main id="content">
-<ol class="rungs">${rungs.map((rung, at) => renderRung(rung, results[at]?.outcome.verdict ?? 'open'))}</ol>
-${last && renderResult(last, rungs.length)}
+<ol class="rungs">${rungs.map((rung, at) => renderRung(rung, stages[at]?.status ?? 'not tried'))}</ol>
+${renderResult(exercise, results)}
 ${renderEvidence(exercise, source, shown, play && html`<p><a href="${play.href}">${play.title}</a></p>`)}
 ${part('repeat', 'Repeat', html`<pre tabindex="0"><code>${command}</code></pre>`)}
 </main>

@@ -6,24 +6,33 @@ import { MOST_EVENTS, spaceTime } from '../net/space-time.ts';
 import { folded, renderTwin, renderView, type Shown } from '../report/page/section.ts';
 import type { RungResult } from './climb.ts';
 import { COST_HEAD, costRows } from './cost-rows.ts';
-import type { Exercise, Rung, Story } from './exercise.ts';
+import type { Exercise, Failed, Rung, Story } from './exercise.ts';
 import type { Judgement } from './judgement.ts';
+import { partsHeadline, stagesOf } from './parts.ts';
 import { storyText } from './story-text.ts';
 
 /** As much of an exercise as its result shows. */
-export interface ShownExercise extends Pick<Exercise, 'id' | 'title' | 'task'> {
+export interface ShownExercise extends Pick<Exercise, 'id' | 'title' | 'task' | 'parts'> {
   readonly rungs: readonly Pick<Rung, 'name' | 'property' | 'budget' | 'needs'>[];
+}
+
+interface Stop {
+  /** Its class in the style sheet. */
+  readonly style: string;
+  readonly headline: string;
 }
 
 /** Room for a column per node or thread; the page scrolls. */
 const TEXT_COLUMNS = 140;
-const VERDICTS = {
-  pass: 'passed',
-  fail: 'failed',
-  unknown: 'inconclusive',
-  open: 'not tried',
+/** The class of a stage in the style sheet. */
+const STYLES = {
+  passed: 'pass',
+  failed: 'fail',
+  inconclusive: 'unknown',
+  'not started': 'open',
+  'not tried': 'open',
   running: 'running',
-  left: 'needs Node.js',
+  'needs Node.js': 'left',
 } as const;
 
 /**
@@ -60,15 +69,29 @@ export function part(id: string, title: string, content: Content): Html | false 
   return html`<section aria-labelledby="${id}"><h2 id="${id}">${title}</h2>${content}</section>`;
 }
 
-export function renderRung({ name, property }: Pick<Rung, 'name' | 'property'>, verdict: keyof typeof VERDICTS): Html {
+export function renderRung({ name, property }: Pick<Rung, 'name' | 'property'>, status: keyof typeof STYLES): Html {
   // A property is worded as a fact, which only a pass has shown.
-  const text = verdict === 'pass' ? property : `Required: ${property}`;
-  return html`<li class="${verdict}"><strong>${name}</strong> <em>${VERDICTS[verdict]}</em><p>${text}</p></li>`;
+  const text = status === 'passed' ? property : `Required: ${property}`;
+  return html`<li class="${STYLES[status]}"><strong>${name}</strong> <em>${status}</em><p>${text}</p></li>`;
 }
 
-export function renderResult({ rung, outcome }: RungResult, count: number): Html {
-  if (outcome.verdict === 'pass') return html`<p class="result pass">All ${count} checks passed.</p>`;
-  return html`<p class="result ${outcome.verdict}"><strong>${rung}: ${VERDICTS[outcome.verdict]}.</strong> ${outcome.sentence}</p>`;
+/** Describes where an attempt has stopped. `failed` is the outcome of its last result. */
+export function stopOf({ parts }: ShownExercise, results: readonly RungResult[], failed: Failed): Stop {
+  const stages = stagesOf(parts, results);
+  const last = stages.at(-1);
+  if (!last) return { style: failed.verdict, headline: 'The file cannot be run.' };
+  const ofParts = partsHeadline(parts, stages);
+  if (last.status !== 'not started')
+    return { style: failed.verdict, headline: `${ofParts} ${last.name}: ${last.status}.`.trimStart() };
+  return { style: stages.length > 1 ? 'partial' : 'open', headline: ofParts };
+}
+
+export function renderResult(exercise: ShownExercise, results: readonly RungResult[]): Content {
+  const outcome = results.at(-1)?.outcome;
+  if (!outcome) return null;
+  if (outcome.verdict === 'pass') return html`<p class="result pass">All ${exercise.rungs.length} checks passed.</p>`;
+  const { style, headline } = stopOf(exercise, results, outcome);
+  return html`<p class="result ${style}"><strong>${headline}</strong> ${outcome.sentence}</p>`;
 }
 
 export function renderStory(story: Story, diagnosis: string, id: string): Content {

@@ -12,6 +12,7 @@ import { judgeIsolated } from '../../course/grade/file-process.ts';
 import { type JudgeOptions, judge } from '../../course/judge.ts';
 import type { Judgement } from '../../course/judgement.ts';
 import { coursePage, type Link } from '../../course/page.ts';
+import { partsHeadline, stagesOf } from '../../course/parts.ts';
 import type { Workspace } from '../../course/workspace.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import { readText } from '../../io/user-file.ts';
@@ -20,7 +21,7 @@ import { publicCommand } from '../../results/format/stored-command.ts';
 import { REPORTS, toCaller } from '../terminal/caller-folder.ts';
 import { EXIT } from '../terminal/failure.ts';
 import type { Output } from '../terminal/output.ts';
-import { paint } from '../terminal/output-text.ts';
+import { paint, paragraph } from '../terminal/output-text.ts';
 import { exerciseCommand } from './choose.ts';
 import { printFailure, printPass, printRung } from './print.ts';
 import { continueCommand } from './start.ts';
@@ -41,7 +42,7 @@ export interface Judged {
 /** @returns the exit code. */
 export async function judgeExercise(output: Output, judged: Judged, options: JudgeOptions): Promise<number> {
   const { found, path, workspace } = judged;
-  const { id, title, rungs } = found.exercise;
+  const { id, title, rungs, parts } = found.exercise;
   output.line(paint(output, 'bold', `${id} ${title}`));
   const showNext = (done: number): void => {
     if (output.progress.isRedrawn)
@@ -52,7 +53,7 @@ export async function judgeExercise(output: Output, judged: Judged, options: Jud
   const answer = found.exercise.challenge && workspace ? readAnswer(found, path) : null;
   const judgement = await (workspace ? judge : judgeIsolated)(found, path, options, (result) => {
     output.progress.end();
-    printRung(output, result);
+    printRung(output, result, parts);
     if (result.outcome.verdict === 'pass') showNext(++done);
   });
   output.progress.end();
@@ -68,6 +69,8 @@ export async function judgeExercise(output: Output, judged: Judged, options: Jud
     if (isWhole) recordProgress(judged, judgement, answer);
     return EXIT.done;
   }
+  const headline = partsHeadline(parts, stagesOf(parts, judgement.results));
+  if (headline) paragraph(output, headline, 'bold');
   if (outcome.verdict === 'pass') printPass(output, rungs, judgement);
   else printFailure(output, path, last, outcome, judged.isFullTrace);
   output.line();

@@ -6,6 +6,7 @@ import { COST_HEAD, costRows } from '../../course/cost-rows.ts';
 import type { Failed, FilledTable, Rung } from '../../course/exercise.ts';
 import { TODO } from '../../course/hole-marker.ts';
 import type { Judgement } from '../../course/judgement.ts';
+import { type Parts, stageOf } from '../../course/parts.ts';
 import { MAX_PRINTED_LINES, printedText, storyText } from '../../course/story-text.ts';
 import { table, tableWidth } from '../../io/table.ts';
 import { printable } from '../../io/text-width.ts';
@@ -16,9 +17,11 @@ import { paint, paragraph, type TextOutput } from '../terminal/output-text.ts';
 /** Wider, the columns of a story are too far apart. */
 const MOST_COLUMNS = 120;
 const MARKS = { pass: ['green', 'ok  '], fail: ['red', 'FAIL'], unknown: ['yellow', '?   '] } as const;
+const NOT_STARTED = ['dim', 'TODO'] as const;
 
-export function printRung(output: TextOutput, { rung, outcome, trials }: RungResult): void {
-  const [colour, mark] = MARKS[outcome.verdict];
+export function printRung(output: TextOutput, result: RungResult, parts?: Parts): void {
+  const { rung, outcome, trials } = result;
+  const [colour, mark] = stageOf(parts, result).status === 'not started' ? NOT_STARTED : MARKS[outcome.verdict];
   output.line(`  ${paint(output, colour, mark)} ${trials > 0 ? rung : 'loading the file'}`);
 }
 

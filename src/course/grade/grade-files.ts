@@ -45,7 +45,7 @@ export type Layout = 'class' | 'single' | 'gradescope';
 
 /** @throws WriteFailed */
 export function writeGrades(folder: string, result: ClassGrades, layout: Layout): void {
-  writeMarked(join(folder, 'grades.json'), json({ schema: 'grades', schemaVersion: '1.1', ...result }), JSON_OBJECT);
+  writeMarked(join(folder, 'grades.json'), json({ schema: 'grades', schemaVersion: '1.2', ...result }), JSON_OBJECT);
   writeWhole(join(folder, 'grades.csv'), csvOf(result));
   const taken = new Set<string>();
   for (const [student, grades] of Map.groupBy(result.grades, (grade) => grade.student)) {

@@ -1,7 +1,7 @@
 /** Grades one submission in an isolated process. */
 import { once } from 'node:events';
 import { basename, join } from 'node:path';
-import type { Effort, Outcome } from '../exercise.ts';
+import type { Effort } from '../exercise.ts';
 import type { FoundExercise } from '../find.ts';
 import { type Limits, MAX_SLOWDOWN, memorySentence } from '../judge.ts';
 import type { Attempt, StageGrade, Status } from './grade.ts';
@@ -24,20 +24,20 @@ export interface ProcessRequest extends Omit<ProcessOptions, 'signal'> {
 }
 
 export type ProcessReport =
-  | ({ readonly kind: 'stage'; readonly verdict: Outcome['verdict'] } & Omit<StageGrade, 'status'>)
+  | ({ readonly kind: 'stage' } & StageGrade)
   /** `failingMs`: the duration of the trial that failed, if a timeout can be the reason. */
-  | { readonly kind: 'done'; readonly cpuSeconds: number; readonly failingMs: number }
+  | { readonly kind: 'done'; readonly cpuSeconds: number; readonly failingMs: number; readonly hasNotLoaded: boolean }
   | { readonly kind: 'error'; readonly message: string };
 
 export interface Run extends Attempt {
   /** It failed in a trial so long that a timeout on the clock may have ended it. */
   readonly mayHaveTimedOut?: boolean;
+  readonly hasNotLoaded?: boolean;
 }
 
 /** Less than the time after which real threads count as hanging. */
 const MIN_TIMEOUT_MS = 2000;
 const START_SECONDS = 60;
-const STATUSES = { pass: 'passed', fail: 'failed', unknown: 'inconclusive' } as const;
 
 /** An attempt in which only `tried` were tried. */
 export function attemptOf(
@@ -89,8 +89,8 @@ async function inProcess(
   child.on('message', (report: ProcessReport) => {
     timeout.refresh();
     if (report.kind === 'stage') {
-      const { name, verdict, message, trace } = report;
-      tried.push({ name, status: STATUSES[verdict], message, ...(trace && { trace }) });
+      const { name, status, message, trace } = report;
+      tried.push({ name, status, message, ...(trace && { trace }) });
     } else {
       last = report;
       kill();
@@ -103,6 +103,7 @@ async function inProcess(
         ...decided(found, tried),
         cpuSeconds: last.cpuSeconds,
         mayHaveTimedOut: last.failingMs >= MIN_TIMEOUT_MS,
+        hasNotLoaded: last.hasNotLoaded,
       };
     // A terminal sends Ctrl-C to this process and to that one.
     if (signal.aborted || killedBy === 'SIGINT') return attemptOf(found, 'interrupted', '');
@@ -121,6 +122,7 @@ async function inProcess(
 function decided(found: FoundExercise, tried: readonly StageGrade[]): Attempt {
   const worst =
     tried.find(({ status }) => status === 'inconclusive') ?? tried.find(({ status }) => status === 'failed');
-  if (!worst) return attemptOf(found, 'passed', '', tried);
-  return attemptOf(found, worst.status as Status, `${worst.name}: ${worst.message}`, tried);
+  if (worst) return attemptOf(found, worst.status as Status, `${worst.name}: ${worst.message}`, tried);
+  const isUnfinished = tried.some(({ status }) => status === 'not started');
+  return attemptOf(found, isUnfinished ? 'unfinished' : 'passed', '', tried);
 }

@@ -3,6 +3,7 @@ import { table } from '../../io/table.ts';
 import type { Failed } from '../exercise.ts';
 import { exerciseIn, withStages } from '../find.ts';
 import { judge } from '../judge.ts';
+import { stageOf } from '../parts.ts';
 import { storyText } from '../story-text.ts';
 import type { ProcessReport, ProcessRequest } from './grade-process.ts';
 
@@ -20,22 +21,22 @@ function traceOf({ story, state }: Failed): string {
 }
 
 try {
+  const found = await exerciseIn(folder);
   const { results, trialMs = 0 } = await judge(
-    withStages(await exerciseIn(folder), stages),
+    withStages(found, stages),
     path,
     { effort, grading: limits },
     (result) => {
-      const { rung, outcome } = result;
+      const { outcome } = result;
       report({
         kind: 'stage',
-        name: rung,
-        verdict: outcome.verdict,
+        ...stageOf(found.exercise.parts, result),
         message: 'sentence' in outcome ? outcome.sentence : '',
         trace: outcome.verdict === 'pass' ? '' : traceOf(outcome),
       });
     },
   );
-  const { outcome, isOverBudget } = results[results.length - 1];
+  const { outcome, isOverBudget, trials } = results[results.length - 1];
   // A counterexample trace, a count, and an error or exceeded limit of the file do not depend on the clock.
   const isExact =
     outcome.verdict === 'pass' ||
@@ -44,7 +45,8 @@ try {
     outcome.line !== undefined ||
     isOverBudget;
   const { user, system } = process.cpuUsage();
-  report({ kind: 'done', cpuSeconds: Math.round((user + system) / 1e4) / 100, failingMs: isExact ? 0 : trialMs });
+  const cpuSeconds = Math.round((user + system) / 1e4) / 100;
+  report({ kind: 'done', cpuSeconds, failingMs: isExact ? 0 : trialMs, hasNotLoaded: trials === 0 });
 } catch (error) {
   report({ kind: 'error', message: error instanceof Error ? error.message : String(error) });
 }

@@ -1,9 +1,11 @@
 /** The grade of one student for one exercise. */
+import type { Stage } from '../parts.ts';
 
-/** Only `passed`, `failed` and `missing` have a score: the others are not the student's result. */
+/** Only `passed`, `failed`, `unfinished` and `missing` have a score: the others are not the student's result. */
 export type Status =
   | 'passed'
   | 'failed'
+  | 'unfinished'
   | 'missing'
   | 'unreadable'
   | 'ambiguous'
@@ -11,9 +13,7 @@ export type Status =
   | 'error'
   | 'interrupted';
 
-export interface StageGrade {
-  readonly name: string;
-  readonly status: 'passed' | 'failed' | 'inconclusive' | 'not tried';
+export interface StageGrade extends Stage {
   /** The diagnosis, unless it passed. */
   readonly message: string;
   /** The counterexample as text, if there is one. */
@@ -41,7 +41,7 @@ export interface Grade extends Attempt {
 
 /** @param maxScore - the exercise's points. Default: one for each stage. */
 export function scoreOf({ status, stages }: Attempt, maxScore = stages.length): number | null {
-  const hasScore = status === 'passed' || status === 'failed' || status === 'missing';
+  const hasScore = status === 'passed' || status === 'failed' || status === 'unfinished' || status === 'missing';
   return hasScore ? earnedPoints(stages, maxScore) : null;
 }
 

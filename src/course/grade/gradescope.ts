@@ -14,7 +14,10 @@ export function gradescopeResults(grades: readonly Grade[]): object {
         number: `${exercise}.${at + 1}`,
         score: status === 'passed' ? points : 0,
         max_score: points,
-        output: status === 'not tried' ? untried : [message, trace].filter(Boolean).join('\n\n'),
+        output:
+          status === 'not tried'
+            ? untried
+            : [status === 'not started' && 'Not started.', message, trace].filter(Boolean).join('\n\n'),
       };
     }),
   );

@@ -10,7 +10,7 @@ import { begunWork } from './work.ts';
 const ARCHIVE = 'crosscore-answers.zip';
 /** Has the rest of the store: the name, progress, earlier versions and written answers. */
 export const STATE = `workspace/${STATE_FILE}`;
-export const STATE_KEY = /^(?:name$|(?:version|hints|prediction|revealed|written|question)\/)/;
+export const STATE_KEY = /^(?:name$|(?:version|result|hints|prediction|revealed|written|question)\/)/;
 
 /** The download has all that Clear work deletes, from every page of the course. Returns what to tell the learner. */
 export function download({ exercises, fileNames }: CourseData): string {

@@ -6,7 +6,7 @@ import type { CourseData, PageExercise, PuzzleAnswers } from '../data.ts';
 import { Attempt } from './attempt.ts';
 import { Editor } from './editor.ts';
 import { button, type View, withMarkup } from './markup.ts';
-import { failureOf, ResultPanel } from './result-panel.ts';
+import { failureOf, partResultOf, ResultPanel } from './result-panel.ts';
 import { type SchedulerFrame, schedulerFrame } from './scheduler-frame.ts';
 import { type Reason, Work } from './work.ts';
 import { addAnswerFields } from './written-fields.ts';
@@ -73,9 +73,10 @@ export class ExerciseView implements View {
 
   attached(): void {
     this.#attempt = lastAttempts.get(this.#exercise.id) ?? null;
-    if (this.#attempt === null) return;
-    this.#result.markOutdated(this.#attempt.text !== this.#editor.text);
-    this.#showResult(this.#attempt);
+    const stored = this.#work.partResult;
+    if (this.#attempt) this.#showResult(this.#attempt);
+    else if (stored) this.#result.showStored(stored);
+    this.#markOutdated();
   }
 
   refresh(): void {
@@ -132,8 +133,13 @@ export class ExerciseView implements View {
   #save(text: string): void {
     this.#work.text = text;
     setText(this.#status, this.#work.status);
-    this.#result.markOutdated(this.#attempt !== null && this.#attempt.text !== text);
+    this.#markOutdated();
     this.#scheduler?.post({ answers: this.#answers() });
+  }
+
+  #markOutdated(): void {
+    const graded = this.#attempt ?? this.#work.partResult;
+    this.#result.markOutdated(graded !== null && graded.text !== this.#editor.text);
   }
 
   #replace(text: string): void {
@@ -183,6 +189,7 @@ export class ExerciseView implements View {
     if (this.#isRemoved) return;
     setText(this.#run, attempt.hasEnded ? 'Run' : 'Stop');
     if (attempt.hasPassed) this.#work.keep(attempt.left.size > 0 ? 'passed-here' : 'passed', attempt.text);
+    if (attempt.isDecided) this.#work.partResult = partResultOf(this.#exercise, attempt);
     this.#showResult(attempt);
     if (attempt.hasEnded) this.refresh();
   }

@@ -6,11 +6,13 @@ import { markCauses } from '../../../net/mark-causes.ts';
 import { showCharts } from '../../../report/page/live-charts.ts';
 import type { Failed } from '../../exercise.ts';
 import { lawView } from '../../law-view.ts';
-import { renderEvidence, renderRung } from '../../result-view.ts';
+import { partClauses, type Stage, stagesOf } from '../../parts.ts';
+import { renderEvidence, renderRung, stopOf } from '../../result-view.ts';
 import type { CourseData, PageExercise } from '../data.ts';
 import { type Attempt, SILENT } from './attempt.ts';
 import { button } from './markup.ts';
 import { type SchedulerFrame, schedulerFrame } from './scheduler-frame.ts';
+import type { PartResult } from './work.ts';
 
 const CHART = 'law-chart';
 const OUTDATED = 'This result is for an earlier version of your file. Press Run to grade the current one.';
@@ -37,13 +39,23 @@ export class ResultPanel {
   }
 
   show(attempt: Attempt | null): void {
-    const [mood, text] = attempt ? verdictOf(attempt) : ['open', this.#exercise.task];
-    this.verdict.className = `result ${mood}`;
-    setText(this.verdict, text);
-    this.#stages.innerHTML = renderStages(this.#exercise, attempt).text;
+    const [mood, text] = attempt ? verdictOf(this.#exercise, attempt) : ['open', this.#exercise.task];
+    const stages = stagesOf(this.#exercise.parts, attempt?.judgement.results ?? []);
+    this.#showVerdict(mood, text, renderStages(this.#exercise, stages, attempt));
     this.#actions.replaceChildren(...(attempt?.hasEnded ? this.#actionsAfter(attempt) : []));
     this.clear();
     if (attempt?.hasEnded && attempt.isDecided) this.#showEvidence(attempt);
+  }
+
+  /** Shows the result of an earlier visit, without its counterexample. */
+  showStored({ style, verdict, stages }: PartResult): void {
+    this.#showVerdict(style, verdict, renderStages(this.#exercise, stages, null));
+  }
+
+  #showVerdict(mood: string, text: string, stages: Html): void {
+    this.verdict.className = `result ${mood}`;
+    setText(this.verdict, text);
+    this.#stages.innerHTML = stages.text;
   }
 
   markOutdated(isOutdated: boolean): void {
@@ -89,18 +101,23 @@ export function failureOf({ judgement }: Attempt): Failed | undefined {
   return outcome?.verdict === 'pass' ? undefined : outcome;
 }
 
-function verdictOf(attempt: Attempt): [mood: string, text: string] {
+/** Returns what to keep of a decided attempt, or `null` if it says nothing about parts. */
+export function partResultOf(exercise: PageExercise, attempt: Attempt): PartResult | null {
+  const stages = stagesOf(exercise.parts, attempt.judgement.results);
+  if (attempt.hasPassed || partClauses(exercise.parts, stages).length === 0) return null;
+  const [style, verdict] = verdictOf(exercise, attempt);
+  return { text: attempt.text, stages, style, verdict };
+}
+
+function verdictOf(exercise: PageExercise, attempt: Attempt): [mood: string, text: string] {
   const { judgement, left, interruption, isDecided, hasEnded, hasPassed, running } = attempt;
   if (interruption !== null && !isDecided)
     return ['unknown', `${running ? `${running}: no` : 'No'} verdict. ${interruption}`];
   if (!isDecided && !hasEnded) return ['open', attempt.isSilent ? `Running… ${SILENT}` : 'Running…'];
-  const [last, failed] = [judgement.results.at(-1), failureOf(attempt)];
-  if (last && failed) {
-    const verdict = failed.verdict === 'fail' ? 'failed' : 'inconclusive';
-    return [
-      failed.verdict,
-      `${last.trials > 0 ? `${last.rung}: ${verdict}` : 'The file cannot be run'}. ${failed.sentence}`,
-    ];
+  const failed = failureOf(attempt);
+  if (failed) {
+    const { style, headline } = stopOf(exercise, judgement.results, failed);
+    return [style, `${headline} ${failed.sentence}`];
   }
   const hole = attempt.unreachedHole;
   if (hole !== null)
@@ -112,13 +129,13 @@ function verdictOf(attempt: Attempt): [mood: string, text: string] {
   return ['pass', hasEnded ? text : `${text} Measuring…`];
 }
 
-function renderStages({ rungs }: PageExercise, attempt: Attempt | null): Html {
+function renderStages({ rungs }: PageExercise, stages: readonly Stage[], attempt: Attempt | null): Html {
   const needsOf = (rung: (typeof rungs)[number]): string | undefined => attempt?.left.get(rung.name) ?? rung.needs;
   const items = rungs.map((rung) => {
-    if (needsOf(rung)) return renderRung(rung, 'left');
-    const result = attempt?.judgement.results.find((one) => one.rung === rung.name && one.trials > 0);
+    if (needsOf(rung)) return renderRung(rung, 'needs Node.js');
+    const tried = stages.find(({ name }) => name === rung.name);
     const isRunning = attempt?.running === rung.name && !attempt.hasEnded;
-    return renderRung(rung, result?.outcome.verdict ?? (isRunning ? 'running' : 'open'));
+    return renderRung(rung, tried?.status ?? (isRunning ? 'running' : 'not tried'));
   });
   const needs = rungs.flatMap((rung) => needsOf(rung) ?? []);
   // `grade` knows only of the stages that declare what they need.

@@ -1,4 +1,5 @@
 /** A learner's work on one exercise: the file, its earlier versions, and the hints that were shown. */
+import { partClauses, type Stage } from '../../parts.ts';
 import type { PageExercise } from '../data.ts';
 import { store } from './store.ts';
 
@@ -11,8 +12,17 @@ export interface Version {
   readonly text: string;
 }
 
+/** The last result of an exercise of which only some parts are done. */
+export interface PartResult {
+  /** The file that was graded. */
+  readonly text: string;
+  readonly stages: readonly Stage[];
+  readonly style: string;
+  readonly verdict: string;
+}
+
 /** The stub is empty for an exercise that is on another page of the course. */
-type WorkedOn = Pick<PageExercise, 'id' | 'stub'>;
+type WorkedOn = Pick<PageExercise, 'id' | 'stub' | 'parts'>;
 
 const FILE_KEY = 'file/';
 
@@ -84,6 +94,20 @@ export class Work {
     store.set(`hints/${this.exercise.id}`, String(count));
   }
 
+  get partResult(): PartResult | null {
+    try {
+      const stored: PartResult = JSON.parse(store.get(`result/${this.exercise.id}`) ?? '');
+      return partClauses(this.exercise.parts, stored.stages).length > 0 ? stored : null;
+    } catch {
+      return null; // there is none, or it came from a damaged download
+    }
+  }
+
+  set partResult(result: PartResult | null) {
+    const key = `result/${this.exercise.id}`;
+    if (result !== null || store.get(key) !== null) store.set(key, JSON.stringify(result));
+  }
+
   get hasPassed(): boolean {
     return this.versions.some(isPass);
   }
@@ -102,7 +126,10 @@ export class Work {
     if (this.isChanged) return 'passed, then changed';
     const pass = this.versions.find(isPass);
     if (pass) return pass.reason === 'passed' ? 'passed' : 'passed here';
-    return this.text === this.exercise.stub ? '' : 'started';
+    if (this.text === this.exercise.stub) return '';
+    const { partResult } = this;
+    if (partResult?.text !== this.text) return 'started';
+    return partClauses(this.exercise.parts, partResult.stages)[0].toLowerCase();
   }
 }
 

@@ -180,7 +180,7 @@ async function pageLesson(lesson: Lesson, handouts: Handouts): Promise<PageLesso
 
 function pageExercise(found: FoundExercise, handouts: Handouts, sources: Sources, hasSolutions: boolean): PageExercise {
   const { exercise, name, folder, handout, solution } = found;
-  const { id, title, task, minutes, hints, rungs, puzzles } = exercise;
+  const { id, title, task, minutes, hints, rungs, parts, puzzles } = exercise;
   const controls = puzzles ? PUZZLE_CONTROLS : CONTROLS;
   const linksSources = hasSolutions ? 'all' : 'no-algorithms';
   const options = { hasSolutions, linksSources, files: listedFiles(found), controls } as const;
@@ -195,6 +195,7 @@ function pageExercise(found: FoundExercise, handouts: Handouts, sources: Sources
     folder: sources.virtualPath(folder) as string,
     isCore: isOnCorePath(exercise),
     rungs: rungs.map(({ name, property, budget = {}, needs }) => ({ name, property, budget, ...(needs && { needs }) })),
+    ...(parts && { parts }),
     stub: stubFor(found),
     solution: hasSolutions ? solvedStub({ path: solution, text: readFileSync(solution, 'utf8') }, null) : null,
     puzzles: puzzlesOf(found, hasSolutions),
