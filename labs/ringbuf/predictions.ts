@@ -8,6 +8,7 @@ import { isRaw, takesLock } from './subjects.ts';
 import { LOCKED_RING, TEXTBOOK_RING } from './versus-lock.ts';
 
 const THREE = ['spsc-lamport', 'spsc-cached', 'spsc-adaptive'];
+const TECHNIQUES = { padding: 'spsc-padded', caching: 'spsc-cached-packed', both: 'spsc-cached' };
 const BOTH_RINGS = [LOCKED_RING, TEXTBOOK_RING];
 const ONE_AT_A_TIME = { section: 'one-at-a-time', backend: 'js' } as const;
 const CACHED = { subjects: named('spsc-cached'), backend: 'js' } as const;
@@ -16,7 +17,14 @@ const hasNoLock = (ring: RingSpec) => isRaw(ring) && !takesLock(ring);
 const afterPauses = (pauses: number): Rows => ({ ...CACHED, section: 'stay-away', params: { pauses } });
 
 export default {
-  1: [{ asks: 'ranking', among: eachOf(THREE, ONE_AT_A_TIME) }],
+  1: Object.entries(TECHNIQUES).map(([part, ring]) => ({
+    part,
+    asks: 'factor',
+    of: {
+      rows: { section: 'one-at-a-time', subjects: named(ring), backend: 'wasm' },
+      than: { subjects: named(TEXTBOOK_RING) },
+    },
+  })),
   2: [
     {
       asks: 'factor',

@@ -1,7 +1,8 @@
-/** The figures in the handouts' model answers: what `predict` measures in the reference machine's run. */
+/** The figures in the handouts' model answers: what `predict` measures in the reference machine's run, or else in the simulated one. */
 
 import { readFileSync } from 'node:fs';
-import { hasLabRun, readLabRun } from '../../src/cli/lab/gallery.ts';
+import { recordedRuns } from '../../src/cli/exercise/recorded-runs.ts';
+import { hasLabRun } from '../../src/cli/lab/gallery.ts';
 import { findingsIn } from '../../src/course/browser/write/recorded-figures.ts';
 import { type Asked, labsWithQuestions, questionsOf } from '../../src/course/predict/find.ts';
 import { judge } from '../../src/course/predict/judge.ts';
@@ -11,7 +12,7 @@ import { LOWER_BOUND_MARK } from '../../src/lab/conclude/overview-values.ts';
 import type { NumberAsked, Prediction } from '../../src/lab/conclude/predictions.ts';
 
 /** These answers follow from a calculation, which the handout shows. */
-const CALCULATED = ['pinning 1', 'replication 2', 'replication 3', 'tail 1', 'tail 4'];
+const CALCULATED = ['replication 2', 'replication 3', 'tail 1', 'tail 4'];
 
 /** Matches the bold key that opens an answer, such as `4. **ticket: 3; futex: 85.**`. */
 const KEY = /^(\d+)\. \*\*([^*]+)\.\*\*/gm;
@@ -35,20 +36,23 @@ export function handoutFiles(): Promise<[path: string, text: string][]> {
         const measured = rounds
           .flatMap(({ asked }) => asked)
           .filter(({ question }) => !CALCULATED.includes(`${lab} ${question.number}`));
-        const found = await findingsIn(await readLabRun(lab, 'real'));
-        return [`labs/${lab}/README.md`, withKeys(readFileSync(handout, 'utf8'), measured, found)];
+        const { real, simulated } = await recordedRuns(lab);
+        const found = await Promise.all([real, simulated].flatMap((run) => (run ? findingsIn(run) : [])));
+        return [`labs/${lab}/README.md`, withKeys(readFileSync(handout, 'utf8'), measured, ...found)];
       }),
   );
 }
 
-export function withKeys(markdown: string, asked: readonly Asked[], found: Findings): string {
+/** Each key comes from the first run whose machine has what the question needs. */
+export function withKeys(markdown: string, asked: readonly Asked[], ...runs: readonly Findings[]): string {
   return markdown.replaceAll(KEY, (_, number: string, key: string) => {
     const own = asked.filter(({ question }) => question.number === Number(number));
     const parts = own.map(({ prediction }) => prediction.part);
     const answers = key.split(/;\s+/);
     for (const [position, { prediction }] of own.entries()) {
       const index = answerIndex(answers, parts, position);
-      const value = isNumeric(prediction) ? measuredText(prediction, found) : undefined;
+      const found = runs.find((run) => !prediction.lacks?.(run));
+      const value = found && isNumeric(prediction) ? measuredText(prediction, found) : undefined;
       if (index === undefined || value === undefined) continue;
       answers[index] = answers[index].split(': ').with(-1, value).join(': ');
     }
@@ -72,8 +76,8 @@ export function isNumeric(prediction: Prediction): prediction is NumberAsked {
   return prediction.asks in FORMATS;
 }
 
-function measuredText({ asks, of, times = 1, lacks }: NumberAsked, found: Findings): string | undefined {
-  const figure = lacks?.(found) ? undefined : judge(found, of, {}).figure;
+function measuredText({ asks, of, times = 1 }: NumberAsked, found: Findings): string | undefined {
+  const { figure } = judge(found, of, {});
   if (figure === undefined) return undefined;
   const text = FORMATS[asks](figure.estimate * times);
   return figure.isLowerBound ? `${LOWER_BOUND_MARK} ${text}` : text;

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { CHARTS } from '../../scripts/sync/lessons/figures.ts';
 import { NETWORK_CHARTS } from '../../scripts/sync/lessons/network/figures.ts';
 import { CORE_PATH } from '../../src/course/core-path.ts';
+import { findLessons } from '../../src/course/lessons.ts';
 import { questionsOf } from '../../src/course/predict/find.ts';
 import { anchor } from '../../src/io/markdown-table.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
@@ -186,6 +187,23 @@ describe('the class of 90 minutes', () => {
     expect(namedBy(plan, 'grade')).toEqual(usedIn(steps.join('\n')).filter((name) => !name.startsWith('lesson:')));
   });
 
+  test('has one prediction for each discussion, whose question is on a slide of its lessons', () => {
+    const lessons = findLessons().filter(({ number }) => namedBy(plan, 'page').includes(`lesson:${number}`));
+    const slides = lessons.flatMap(({ path }) => readFileSync(path, 'utf8').match(/^<!-- slide: .*/gm) ?? []);
+    const predictions = Array.from(plan.matchAll(/\| “(.+\?)” \| \d+\. /g), ([, question]) => question.toLowerCase());
+    expect(predictions).toHaveLength(plan.match(/^\| \d+–\d+ \|/gm)!.length);
+    for (const question of predictions) expect(slides.join('\n').toLowerCase()).toContain(question);
+  });
+
+  test('lets students predict the four rings of its slide, and nothing else', async () => {
+    const [{ asked, command }, next] = (await questionsOf('ringbuf')).rounds;
+    const lesson = readFileSync(join(labs, 'lessons/5-without-locks.md'), 'utf8');
+    const [, ...changed] = Array.from(lesson.matchAll(/^\| `(spsc-[\w-]+)`/gm), ([, ring]) => ring);
+    expect([...new Set(asked.map(({ question }) => question.text))].join().match(/spsc-[\w-]+/g)).toEqual(changed);
+    // With the same command, predict would go on to the next round before the run.
+    expect(next.command).not.toBe(command);
+  });
+
   test('gives the first counter the minutes that its handout states', () => {
     const [, from, to] = /^\| (\d+)–(\d+) \| The first counter of \[5\.1\]/m.exec(plan) ?? [];
     const handout = readFileSync(join(labs, 'counters/exercises/5.1-six-counters/README.md'), 'utf8');
@@ -197,13 +215,13 @@ describe('the class of 90 minutes', () => {
 test('the class shows the slides that it names, explains its terms on them, and answers each discussion', () => {
   const plan = sectionOf('One class of 90 minutes');
   const steps = plan.matchAll(
-    /present (two|four) slides of \[lesson (\d+)\]\((.+?)#.*?\*(.+?)\*.*?\*(.+?)\*.*?slide (\d+)/g,
+    /present (three|four) slides of \[lesson (\d+)\]\((.+?)#.*?\*(.+?)\*.*?\*(.+?)\*.*?slide (\d+)/g,
   );
   let projected = '';
   for (const [, count, lesson, path, first, last, number] of steps) {
     expect(plan).toContain(`lesson:${lesson} `);
     const slides = readFileSync(join(labs, path), 'utf8').split(/^#+ /m);
-    const shown = slides.slice(Number(number)).slice(0, count === 'two' ? 2 : 4);
+    const shown = slides.slice(Number(number)).slice(0, count === 'three' ? 3 : 4);
     expect([shown[0], shown.at(-1)].map((slide) => slide?.split('\n')[0])).toEqual([first, last]);
     projected += shown.flatMap((slide) => slide.match(/^(?:\| |<!-- term: ).*/gm) ?? []).join('\n');
   }

@@ -8,6 +8,7 @@ import { readText } from '../../src/io/user-file.ts';
 import { entriesOf, gridsOf } from '../../src/lab/conclude/overview-tables.ts';
 import type { Measured, Prediction } from '../../src/lab/conclude/predictions.ts';
 import { findLab } from '../../src/lab/find.ts';
+import { backendName } from '../../src/results/text/series-style.ts';
 import { subjectName } from '../../src/results/text/subject-name.ts';
 import { subjects } from './invented-runs.ts';
 
@@ -43,6 +44,20 @@ describe.for(labsWithQuestions())('%s', async (lab) => {
           .toEqual([]);
       }
     }
+  });
+
+  test('each question names its backend, and no text beside a figure sends the reader to the terminal', async () => {
+    runs ??= recordedRuns(lab);
+    const found = await findingsIn((await runs).real);
+    for (const { intro, asked } of rounds)
+      for (const { question, prediction } of asked.filter(({ prediction }) => !prediction.lacks?.(found))) {
+        const ids = measurementsOf(prediction).flatMap((of) => judge(found, of, {}).figure?.cells ?? []);
+        const backends = new Set(found.record.cells.filter(({ id }) => ids.includes(id)).map(backendName));
+        const named = [...backends].filter((backend) => [...intro, question.text].join().includes(backend));
+        // The size of a cache line is the same in both backends.
+        if (backends.size > 0 && prediction.asks !== 'bytes') expect.soft(named, question.text).not.toEqual([]);
+      }
+    for (const part of parts) expect.soft(part).not.toMatch(/the terminal/);
   });
 
   test('each recorded answer comes from cases that its figures show', async () => {

@@ -1,4 +1,4 @@
-/** The generated parts of the lessons: their figures, and their listings, which are copied from programs that tests run. */
+/** The generated parts of the lessons: their figures, their tables of real machines, and their listings, which are copied from programs that tests run. */
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { GalleryRecord } from '../../../src/cli/lab/gallery.ts';
@@ -10,11 +10,14 @@ import { drawCosts } from './costs.ts';
 import { CHARTS, DIAGRAMS, OUTCOMES } from './figures.ts';
 import { NETWORK_CHARTS, networkDiagrams } from './network/figures.ts';
 import { drawOutcomes } from './outcomes.ts';
+import { realRings, renderSlowdowns, renderSpeedups } from './real-rings.ts';
 import { scalingFigures } from './scaling.ts';
 import { drawSchedule } from './schedule.ts';
 
 /** `<!-- listing FILE FUNCTION… -->`, and the block of code after it. */
 const LISTING = /^(<!-- listing (\S+) (.+) -->\n)(?:```ts\n[\s\S]*?^```\n)?/gm;
+/** `<!-- table NAME -->`, and the table after it. */
+const TABLE = /^(<!-- table (\S+) -->\n)(?:\|.*\n)*/gm;
 
 /** Returns paths below labs/lessons, and contents. */
 export async function lessonFiles(gallery: readonly GalleryRecord[]): Promise<[path: string, text: string][]> {
@@ -25,6 +28,8 @@ export async function lessonFiles(gallery: readonly GalleryRecord[]): Promise<[p
     figures.push([name, drawOutcomes(chart, findRun(gallery, 'litmus'))]);
   figures.push(['0-traffic', subjectsPicture(findRun(gallery, 'counters'), ['fetch-add', 'striped'])]);
   figures.push(...(await scalingFigures()));
+  const rings = await realRings();
+  const tables: Record<string, string> = { speedups: renderSpeedups(rings), slowdowns: renderSlowdowns(rings) };
   const texts: [string, string][] = [];
   for (const lesson of findLessons()) {
     const broken = (await lessonPrograms(lesson)).filter(({ fewest }) => fewest !== null);
@@ -33,7 +38,8 @@ export async function lessonFiles(gallery: readonly GalleryRecord[]): Promise<[p
       const name = `${lesson.number}-schedule-${index + 1}`;
       if (markdown.includes(`(figures/${name}.svg)`)) figures.push([name, drawSchedule(puzzle)]);
     }
-    texts.push([basename(lesson.path), withListings(markdown)]);
+    const text = withListings(markdown).replaceAll(TABLE, (_, marker, name) => `${marker}${tables[name]}\n`);
+    texts.push([basename(lesson.path), text]);
   }
   return [...texts, ...figures.map(([name, text]): [string, string] => [`figures/${name}.svg`, text])];
 }

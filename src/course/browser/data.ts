@@ -60,6 +60,8 @@ export interface PageLesson extends PageDocument {
 export interface PageLab extends PageDocument {
   /** The machine, date and command of the recorded run. */
   readonly origin: string;
+  /** Without solutions, a section that asks for no prediction waits for the predictions above it. */
+  readonly hasSolutions: boolean;
   readonly rounds: readonly PageRound[];
   /** One for each list of questions under "Explain what you see". */
   readonly discussions: readonly PageDiscussion[];
@@ -74,6 +76,8 @@ export interface PageFigures {
 
 export interface PageRound extends PageFigures {
   readonly questions: readonly PageQuestion[];
+  /** An earlier page asked these in the place of some of the questions. */
+  readonly retired: readonly Pick<PageQuestion, 'text' | 'part'>[];
 }
 
 export interface PageDiscussion extends PageFigures {
@@ -85,6 +89,8 @@ export interface PageDiscussion extends PageFigures {
 export interface PageQuestion {
   readonly number: number;
   readonly text: string;
+  /** The texts under which earlier pages stored its answer. */
+  readonly earlierTexts: readonly string[];
   /** Tells several answers to one question apart; otherwise empty. */
   readonly part: string;
   /** What the recorded run found, or why it found nothing. */

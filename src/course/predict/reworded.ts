@@ -124,7 +124,7 @@ const REWORDED: ReadonlyMap<string, string> = new Map([
   ],
   [
     'An item goes to the other thread, and an answer comes back. How many times as long does that take as one item of question 1, with spsc-cached?',
-    'An item goes to the other thread, and a response comes back. How many times as long does that round trip take as one item of question 1, with spsc-cached?',
+    'An item goes to the other thread, and a response comes back. How many times as long does that round trip take as one item of a stream, with spsc-cached?',
   ],
   [
     'A push finds the ring full. Should the thread retry after 1 pause or after 32? By what factor does it matter for spsc-cached?',
@@ -234,7 +234,15 @@ const REWORDED: ReadonlyMap<string, string> = new Map([
     'In JavaScript, an update by a load and a compare-and-swap takes about 100 ns. How long does one update take with raft, if the client and each replica have a thread?',
     'In JavaScript, an update by a load and a compare-and-swap takes tens of nanoseconds. How long does one update take with raft, if the client and each replica have a thread?',
   ],
+  [
+    'An item goes to the other thread, and a response comes back. How many times as long does that round trip take as one item of question 1, with spsc-cached?',
+    'An item goes to the other thread, and a response comes back. How many times as long does that round trip take as one item of a stream, with spsc-cached?',
+  ],
 ]);
+
+export function earlierWordings(question: string): string[] {
+  return [...REWORDED.keys()].filter((earlier) => REWORDED.get(earlier) === question);
+}
 
 export function currentWording(question: string): string {
   return REWORDED.get(question) ?? question;

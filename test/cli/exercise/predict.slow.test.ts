@@ -35,16 +35,35 @@ test('answers are kept before the run and marked after it', async () => {
   const folder = temporaryFolder();
   measure(folder, new Date(0)); // too early to count
 
-  const stopped = await type(folder, 'adaptive, cached, padded, lamport', 'many', 'about 40');
+  const stopped = await type(folder, 'many', 'about 1');
   expect(stopped.text).toMatch(/Not understood\. A factor, such as 4\..*\n(.*\n)*Your answers are kept\./);
   const file = join(folder, 'workspace/predictions.ndjson');
   appendFileSync(file, '{"lab":"ringbuf","of":"a later version"}\n{"cut o');
 
-  const answered = await type(folder, '', '4x, because a call is cheap');
-  expect(answered.text).not.toContain('postMessage'); // no question twice
-  expect(answered.text).toMatch(/Now run: {2}npm run lab:ringbuf "?--"? --quick --verbose\n/);
+  const answered = await type(folder, '', '400x, because nothing moves');
+  expect(answered.text).not.toContain('padding: A factor'); // no question twice
+  expect(answered.text).toMatch(/Now run: {2}npm run lab:ringbuf "?--"? --quick\n/);
   expect(answered.marks).toEqual([]);
   expect(readFileSync(file, 'utf8')).toContain('a later version');
+
+  measure(folder, new Date(Date.now() + 1000));
+  const { text, marks } = await type(folder);
+  expect(marks.map(({ part, verdict }) => `${part} ${verdict}`)).toEqual(['padding right', 'caching skipped', 'both wrong']);
+  expect(text).toContain('1 of 2 right; 1 skipped.');
+  expect(text).toContain('2. How many times as fast as postMessage');
+});
+
+test('answers to the first four questions of 0.19.0 are marked, and no new question comes first', async () => {
+  const folder = temporaryFolder();
+  const [second, third, fourth] = questions.rounds[1].asked.map(({ question }) => question.text);
+  const saved = [
+    [questions.retired[0].question.text, 'adaptive, cached, lamport'],
+    [second, 'about 40'],
+    [third, ''],
+    [fourth.replace('a stream', 'question 1'), '4x, because a call is cheap'],
+  ].map(([question, answer]) => ({ lab: 'ringbuf', question, part: '', answer, answeredAt: new Date().toISOString() }));
+  mkdirSync(join(folder, 'workspace'));
+  writeFileSync(join(folder, 'workspace/predictions.ndjson'), saved.map((line) => JSON.stringify(line)).join('\n'));
 
   measure(folder, new Date(Date.now() + 1000));
   const { text, marks } = await type(folder);
@@ -55,7 +74,7 @@ test('answers are kept before the run and marked after it', async () => {
     '4 wrong',
   ]);
   expect(text).toMatch(/^right +2: about 40\n +measured: 36\.\dx \(/m);
-  expect(text).toContain('1 of 2 right; 1 not measured, 1 skipped.');
+  expect(text).toContain('1 of 2 right; 1 skipped.');
   expect(text).toContain('5. A push finds the ring full.');
 });
 

@@ -9,29 +9,64 @@ import { addEarlierAnswers, answerField, siblingsInSection } from './written-fie
 
 export function labView(lab: PageLab): View {
   const root = withMarkup('prose document', lab.html);
+  if (!lab.hasSolutions) wrapExplanations(root);
   const note = `A lab measures real threads, so it cannot run in a browser. Write down your predictions, and this page shows the result of a run that was recorded on ${lab.origin}. The commands measure your own machine, and need Node.js.`;
   root.querySelector('h1')?.after(element('p', { class: 'controls' }, note));
   for (const [at, place] of root.querySelectorAll('.round').entries()) addRound(lab, lab.rounds[at], place);
   for (const [at, place] of root.querySelectorAll('.discussion').entries()) addDiscussion(lab.discussions[at], place);
   const questions = lab.rounds.flatMap((round) => [
-    ...round.questions.map(({ text, part }) => labPrediction(lab.route, text, part)),
+    ...round.questions.map((question) => labPrediction(lab.route, storedText(lab, question), question.part)),
     explanationQuestion(lab, round),
   ]);
   addEarlierAnswers(root, lab.route, [...questions, ...lab.discussions.flatMap(({ questions }) => questions)]);
   return { title: lab.title, root, attached: () => drawRevealed(lab), remove: () => showCharts({}) };
 }
 
+/** Wraps each run of sections that follows a round of predictions and has none of its own, so that it can be hidden. */
+function wrapExplanations(root: HTMLElement): void {
+  let roundsAbove = 0;
+  let sections: HTMLElement | null = null;
+  for (const heading of root.querySelectorAll(':scope > h2')) {
+    const blocks = siblingsInSection(heading, 'nextElementSibling');
+    if (blocks.some((block) => block.matches('.round'))) {
+      roundsAbove++;
+      sections = null;
+    } else if (roundsAbove > 0) {
+      if (sections === null) {
+        sections = element('div');
+        const note = element('p', { class: 'controls' }, 'Further sections appear here after your predictions above.');
+        heading.before(element('div', { class: 'explanations', 'data-rounds-above': roundsAbove }, note, sections));
+      }
+      sections.append(heading, ...blocks);
+    }
+  }
+}
+
+/** An answer to a retired question counts, so that an update of the page hides nothing that a learner has seen. */
+function hasPredicted(lab: PageLab, roundCount: number): boolean {
+  const isAnswered = (round: PageRound): boolean =>
+    isRevealed(lab, round) ||
+    round.retired.some(({ text, part }) => store.get(storeKey('revealed', lab, text, part)) !== null);
+  return lab.rounds.slice(0, roundCount).every(isAnswered);
+}
+
 /** The figures and model answers of a discussion would give away the predictions above it, so it waits for those. */
 function drawRevealed(lab: PageLab): void {
+  for (const wrapper of document.querySelectorAll<HTMLElement>('.explanations')) {
+    const isShown = hasPredicted(lab, Number(wrapper.dataset.roundsAbove));
+    const [note, sections] = wrapper.children;
+    note.toggleAttribute('hidden', isShown);
+    sections.toggleAttribute('hidden', !isShown);
+  }
   const shown: PageFigures[] = lab.rounds.filter((round) => isRevealed(lab, round));
   for (const [at, place] of document.querySelectorAll('.discussion').entries()) {
     const discussion = lab.discussions[at];
-    const hasPredicted = lab.rounds.slice(0, discussion.roundsAbove).every((round) => isRevealed(lab, round));
+    const isShown = hasPredicted(lab, discussion.roundsAbove);
     const [note, figures] = place.children;
     const answers = siblingsInSection(place, 'nextElementSibling').filter(({ tagName }) => tagName === 'DETAILS');
-    note.toggleAttribute('hidden', hasPredicted);
-    for (const part of [figures, ...answers]) part.toggleAttribute('hidden', !hasPredicted);
-    if (hasPredicted) shown.push(discussion);
+    note.toggleAttribute('hidden', isShown);
+    for (const part of [figures, ...answers]) part.toggleAttribute('hidden', !isShown);
+    if (isShown) shown.push(discussion);
   }
   showCharts(Object.assign({}, ...shown.map(({ charts }) => charts)));
 }
@@ -50,9 +85,22 @@ export function labStatus(lab: PageLab): string {
   return count === lab.rounds.length ? 'predicted' : 'started';
 }
 
+type KeyKind = 'prediction' | 'revealed';
+
 /** A question with another text is another question. */
-function keyOf(kind: 'prediction' | 'revealed', { route }: PageLab, { text, part }: PageQuestion): string {
+function storeKey(kind: KeyKind, { route }: PageLab, text: string, part: string): string {
   return `${kind}/${route}/${text}/${part}`;
+}
+
+/** The answer to a reworded question stays under the wording that it was given for. */
+function storedText(lab: PageLab, { text, earlierTexts, part }: PageQuestion): string {
+  return (
+    [text, ...earlierTexts].find((wording) => store.get(storeKey('prediction', lab, wording, part)) !== null) ?? text
+  );
+}
+
+function keyOf(kind: KeyKind, lab: PageLab, question: PageQuestion): string {
+  return storeKey(kind, lab, storedText(lab, question), question.part);
 }
 
 function isRevealed(lab: PageLab, { questions }: PageRound): boolean {
@@ -87,7 +135,7 @@ function addRound(lab: PageLab, round: PageRound, place: Element): void {
   const origin = element(
     'p',
     { class: 'controls' },
-    `Recorded on ${lab.origin}. Ranges are confidence intervals. Another machine, or another run, gives other values.`,
+    `Recorded on ${lab.origin}. Ranges are confidence intervals. The tables and charts are below, also those that a lab would put into its report. Another machine, or another run, gives other values.`,
   );
   const [look, ...explanation] = siblingsInSection(place, 'nextElementSibling');
   const result = element(

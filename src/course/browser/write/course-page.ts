@@ -36,7 +36,7 @@ const SCHEDULER = /<!-- scheduler -->.*?<!-- \/scheduler -->/s;
 const SLIDE = /^<!-- slide: (.+) -->$/gm;
 const TERM = /^<!-- term: (.+?): (.+) -->$/gm;
 const CONTROLS = `<p class="controls">On this page, your file is in the editor. <strong>Run</strong> grades it and
-shows the report below it. <strong>Hint</strong> does what <code>--hint</code> does. Other commands and flags, and lines such as <code>Replay</code>,
+shows the report below it, in place of the file after <code>Page:</code>. <strong>Hint</strong> does what <code>--hint</code> does. Other commands and flags, and lines such as <code>Replay</code>,
 need crosscore on Node.js. <strong>Download answers</strong> gives you the folder <code>workspace</code> for them.</p>`;
 const PUZZLE_CONTROLS = `<p class="controls">On this page, you need no commands. Play in the scheduler, which writes each answer into your
 file, so there is no link to copy. <strong>Run</strong> grades that file and shows the report below it.</p>`;

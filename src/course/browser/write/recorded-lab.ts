@@ -9,6 +9,7 @@ import { cpuCountText } from '../../../results/text/cpu-count.ts';
 import { DISCUSSION, discussionsIn } from '../../grade/handout-questions.ts';
 import type { Asked, LabQuestions } from '../../predict/find.ts';
 import { formOf } from '../../predict/form.ts';
+import { earlierWordings } from '../../predict/reworded.ts';
 import type { PageFigures, PageLab, PageQuestion } from '../data.ts';
 import type { Handouts } from './handouts.ts';
 import { figureReferences, findingsIn, type RecordedRuns, recordedFigures } from './recorded-figures.ts';
@@ -18,7 +19,7 @@ const LOOK = /^(?=\*\*Look\*\*)/m;
 
 /** @throws ContractError if the handout refers to a figure that the runs lack. */
 export async function recordedLab(
-  { lab, handout, rounds }: LabQuestions,
+  { lab, handout, rounds, retired }: LabQuestions,
   runs: RecordedRuns,
   handouts: Handouts,
   hasSolutions: boolean,
@@ -47,8 +48,12 @@ export async function recordedLab(
   return {
     ...handouts.handout(handout, marked.join(''), { hasSolutions, linksSources: 'all', files }),
     origin: originOf(runs.real),
+    hasSolutions,
     rounds: rounds.map(({ asked }, at) => ({
       questions: asked.map((one) => answered(one, findings, showsSimulation[at] ? simulated : null)),
+      retired: retired
+        .filter((old) => asked.some(({ question }) => question.number === old.question.number))
+        .map(({ question: { text }, prediction: { part = '' } }) => ({ text, part })),
       ...ofRounds[at],
     })),
     discussions: discussionsIn(markdown, `lab/${lab}`).map(({ questions }, at) => ({
@@ -78,5 +83,10 @@ function answered({ question, prediction }: Asked, findings: Findings, simulated
   const missing = mark?.needs
     ? `Not measured: it needs ${mark.needs}.`
     : 'No single value answers this. Compare it with the results below.';
-  return { ...question, part: prediction.part ?? '', recorded: measured || missing };
+  return {
+    ...question,
+    earlierTexts: earlierWordings(question.text),
+    part: prediction.part ?? '',
+    recorded: measured || missing,
+  };
 }
