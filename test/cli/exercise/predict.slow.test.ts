@@ -48,7 +48,11 @@ test('answers are kept before the run and marked after it', async () => {
 
   measure(folder, new Date(Date.now() + 1000));
   const { text, marks } = await type(folder);
-  expect(marks.map(({ part, verdict }) => `${part} ${verdict}`)).toEqual(['padding right', 'caching skipped', 'both wrong']);
+  expect(marks.map(({ part, verdict }) => `${part} ${verdict}`)).toEqual([
+    'padding right',
+    'caching skipped',
+    'both wrong',
+  ]);
   expect(text).toContain('1 of 2 right; 1 skipped.');
   expect(text).toContain('2. How many times as fast as postMessage');
 });
