@@ -6,6 +6,7 @@ import { askAndMark } from '../../../src/cli/exercise/predict.ts';
 import { summaryOf } from '../../../src/cli/exercise/predict-mark.ts';
 import { questionsOf } from '../../../src/course/predict/find.ts';
 import { STORED } from '../../course/predict/stored-result.ts';
+import { recordedRun } from '../../results/recorded-runs.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 
 const questions = await questionsOf('ringbuf');
@@ -25,8 +26,8 @@ async function type(folder: string, ...typed: string[]) {
 }
 
 /** The stored result, as if it had been measured then. */
-function measure(folder: string, startedAt: Date): void {
-  const result = { ...STORED, startedAt: startedAt.toISOString() };
+function measure(folder: string, startedAt: Date, run: object = STORED): void {
+  const result = { ...run, startedAt: startedAt.toISOString() };
   mkdirSync(join(folder, 'reports/ringbuf'), { recursive: true });
   writeFileSync(join(folder, 'reports/ringbuf/01MAJW6K6YQN7R9X3V412YGW3X.json'), JSON.stringify(result));
 }
@@ -46,7 +47,7 @@ test('answers are kept before the run and marked after it', async () => {
   expect(answered.marks).toEqual([]);
   expect(readFileSync(file, 'utf8')).toContain('a later version');
 
-  measure(folder, new Date(Date.now() + 1000));
+  measure(folder, new Date(Date.now() + 1000), recordedRun('ringbuf'));
   const { text, marks } = await type(folder);
   expect(marks.map(({ part, verdict }) => `${part} ${verdict}`)).toEqual([
     'padding right',
