@@ -12,6 +12,7 @@ export type * from './contracts/litmus.ts';
 export type * from './contracts/locks.ts';
 export type * from './contracts/messages.ts';
 export type * from './contracts/probes.ts';
+export type * from './contracts/requests.ts';
 export type * from './contracts/rings.ts';
 export type * from './contracts/scenario.ts';
 export type * from './contracts/shared-values.ts';

@@ -119,6 +119,8 @@ export interface ScenarioSpec<S extends AnySubject = AnySubject> {
   readonly isOpenLoop?: true;
   /** The roles end after DURATION_US instead of at STOP, so the main thread sleeps through the whole trial. */
   readonly endsItself?: true;
+  /** The workers that its threads start sleep between trials, so a visit may stay open beside other cases. */
+  readonly hasIdleWorkers?: true;
   /** Trials of a run with this loop last so long, if the preset's are shorter and the budget allows it. */
   readonly preferredTrialMs?: number;
   /** Scales the shortest warm-up, where V8 goes on compiling after the speed looks steady, or the roles warm themselves up. */

@@ -2,7 +2,7 @@
  * The module may change globals, leave timers behind or never return. */
 
 import { parentPort, workerData } from 'node:worker_threads';
-import type { MessageShape } from '../contract.ts';
+import type { MessageShape, ReplyShape } from '../contract.ts';
 import { STDERR, writeOutputDirectly } from '../library/threads/output.ts';
 import { sharedRanges } from '../machine/memory/shared-ranges.ts';
 import { adapterIn } from './adapter.ts';
@@ -10,7 +10,7 @@ import { asyncMethods } from './async-methods.ts';
 import { capturedMemory } from './captured-memory.ts';
 import { withPlace } from './error-place.ts';
 import { load } from './load.ts';
-import { messageIn } from './message-export.ts';
+import { hasReply, messageIn } from './message-export.ts';
 import { openerFor, withOpenedObjects } from './opener.ts';
 import { type Scenario, scenariosIn } from './scenario.ts';
 import { type Host, type Inspected, inspectExports, type ScenarioShape } from './shape.ts';
@@ -25,6 +25,8 @@ const HOST: Omit<Host, 'openObjects'> = {
   withPlace,
 };
 
+type InspectedMessage = { message?: MessageShape; reply?: ReplyShape } | { complaints: string[] };
+
 const port = parentPort!;
 port.ref(); // an async method may wait without keeping the thread alive
 const { prepared, shape, probe } = workerData;
@@ -34,14 +36,11 @@ const inspected = await load(prepared)
   .catch((error): Inspected => ({ complaints: [withPlace(error, `It throws ${thrownText(error)}`)] }));
 port.postMessage({ inspected });
 
-async function inspect(
-  exports: unknown,
-): Promise<Inspected | string[] | { sharesState: boolean } | { message?: MessageShape }> {
+async function inspect(exports: unknown): Promise<Inspected | string[] | { sharesState: boolean } | InspectedMessage> {
   if (probe === 'message') {
     const message = messageIn(exports);
     const isOnlyMessage = message !== undefined && !('open' in adapterIn(exports)) && scenariosIn(exports).size === 0;
-    // Only this needs the library.
-    return isOnlyMessage ? (await import('./message-sample.ts')).inspectMessage(message) : {};
+    return isOnlyMessage ? inspectMessageFile(exports) : {};
   }
   if (probe === 'async-methods') return asyncMethods(await withOpenedObjects(adapterIn(exports), prepared), shape);
   if (probe === 'two-instances')
@@ -57,4 +56,11 @@ async function inspect(
     scenarios.push({ ...scenario, captured: await capturedMemory(threads, prepared).catch(() => []) });
   }
   return { ...found, scenarios };
+}
+
+/** Only these imports need the library. */
+async function inspectMessageFile(exports: unknown): Promise<InspectedMessage> {
+  const found = (await import('./message-sample.ts')).inspectMessage(messageIn(exports));
+  if ('complaints' in found || !hasReply(exports)) return found;
+  return { ...found, ...(await (await import('./reply-sample.ts')).inspectReply(exports, found.message)) };
 }

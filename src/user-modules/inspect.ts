@@ -3,7 +3,7 @@
 import { realpathSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import type { MessageShape } from '../contract.ts';
+import type { MessageShape, ReplyShape } from '../contract.ts';
 import { MAX_TEXT_BYTES } from '../io/limits.ts';
 import { moduleUrl, PROJECT } from '../io/paths.mjs';
 import { requireSize } from '../io/user-file.ts';
@@ -49,6 +49,8 @@ export interface FoundScenarios extends Found {
 
 export interface FoundMessage extends Found {
   readonly shape: MessageShape;
+  /** Absent: the file exports no `reply`. */
+  readonly reply?: ReplyShape;
 }
 
 export const MESSAGE_GUIDE = 'docs/guide/messages.md';
@@ -136,14 +138,17 @@ export async function findRunnable(
 export async function findMessage(given: string): Promise<FoundMessage | undefined> {
   const file = await findFile(given);
   if (!mayExport(file.prepared)) return undefined;
-  const found = await inspect<{ message?: MessageShape }>({ prepared: file.prepared, probe: 'message' });
+  const found = await inspect<{ message?: MessageShape; reply?: ReplyShape }>({
+    prepared: file.prepared,
+    probe: 'message',
+  });
   if ('complaints' in found)
     throw refusal(
       file.path,
       found.complaints,
       `Examples are in ${join(PROJECT, MESSAGE_GUIDE)} and, for adapters, in ${GUIDE}.`,
     );
-  return found.message && { ...file, shape: found.message };
+  return found.message && { ...file, shape: found.message, ...(found.reply && { reply: found.reply }) };
 }
 
 /** An adapter that real threads can share. @throws ContractError */

@@ -103,6 +103,7 @@ test('of two middle runs, the one with the lower speedup is shown', () => {
 
 test.each([
   ['README.md', 'docs/examples/message.js'],
+  ['docs/guide/messages.md', 'docs/examples/request.js'],
   ['docs/guide/experiments.md', 'docs/examples/increments.js'],
 ])('%s shows the code of %s, which its command runs', (...paths) => {
   const [page, example] = paths.map((path) => readFileSync(join(PROJECT, path), 'utf8').replaceAll('\r', ''));

@@ -30,7 +30,7 @@ export const SENDER_CPU: Quantity = cpuTime('sender-cpu-time', senderNs);
 export const RECEIVER_CPU: Quantity = cpuTime('receiver-cpu-time', receiverNs);
 export const TOTAL_CPU: Quantity = cpuTime('total-cpu-time', (trial) => senderNs(trial) + receiverNs(trial));
 
-function cpuTime(id: string, valueNs: (trial: Trial) => number): Quantity {
+export function cpuTime(id: string, valueNs: (trial: Trial) => number): Quantity {
   const own = medianOf(id, 'ns', valueNs);
   return {
     ...own,

@@ -18,10 +18,10 @@ import { sectionsFor, wayName } from '../messages.ts';
 import { AT_RATE, FULL_SPEED, formName, RECEIVER_CPU, SENDER_CPU, TOTAL_CPU, workloadsIn } from './cases.ts';
 
 /** Both are those of the median trial, as in the report's chart. */
-const MEDIAN_LATENCY: Quantity = medianOf('median-latency', 'ns', ({ value }) => value ?? Number.NaN);
+export const MEDIAN_LATENCY: Quantity = medianOf('median-latency', 'ns', ({ value }) => value ?? Number.NaN);
 const TYPICAL_P99: Quantity = medianOf('p99', 'ns', ({ p99Ns }) => p99Ns ?? Number.NaN);
 /** At a low rate, only all trials together have enough messages for a p99. */
-const P99_LATENCY: Quantity = {
+export const P99_LATENCY: Quantity = {
   ...TAIL,
   measure: (found, row, than) => (typicalP99(row.cell) === null ? TAIL : TYPICAL_P99).measure(found, row, than),
 };
@@ -92,6 +92,6 @@ function rowsOf(found: Findings, section: string, shape: MessageShape): Part[] {
 }
 
 /** A way that does not keep up has a backlog instead of a latency. */
-function unlessSaturated({ cell }: SummaryRow, figure: Figure): string {
+export function unlessSaturated({ cell }: SummaryRow, figure: Figure): string {
   return isSaturated(cell) ? 'saturated' : statedValue(figure);
 }

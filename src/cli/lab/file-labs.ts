@@ -6,7 +6,7 @@ import { discover } from '../../kernel/registry.ts';
 import { withOwn } from '../../lab/plan/own-registry.ts';
 import type { LabSpec } from '../../lab/spec.ts';
 import { adapterLab } from '../../lab/user-labs/adapter-lab.ts';
-import { messageFile } from '../../lab/user-labs/message-file.ts';
+import { messageFile, requestFile } from '../../lab/user-labs/message-file.ts';
 import { scenarioRows, withDistinctNames } from '../../lab/user-labs/row-names.ts';
 import { ignoredKeys } from '../../lab/user-labs/row-warnings.ts';
 import { declaredValues, scenarioLab } from '../../lab/user-labs/scenario-lab.ts';
@@ -47,9 +47,22 @@ export async function labOfFiles(lab: LabSpec, words: readonly string[], args: A
   if (message === undefined || lab.forMessage === undefined) return labOfAdapters(lab, words, args);
   if (words.length > 1)
     throw new UsageError(`${words[at]} exports a message, which is measured by itself. Name only that file.`);
+  if (message.reply && lab.forRequests) {
+    refusePlacement(args);
+    const file = await requestFile(message, message.reply);
+    const names = file.ways.map(({ spec }) => spec.name);
+    return lab.forRequests({ ...file, named: namedSubjects(args, names) });
+  }
   const file = messageFile(message, withOwn(lab, await discover()).subjects);
   const names = file.ways.map(({ spec }) => spec.name);
   return lab.forMessage({ ...file, named: namedSubjects(args, names) });
+}
+
+function refusePlacement(args: Arguments): void {
+  if (args.text('threads') !== undefined)
+    throw new UsageError('Requests have one caller. To set the number of workers, use --param workers=N.');
+  if ((args.text('pin') ?? 'none') !== 'none')
+    throw new UsageError('Requests are measured without pinning, as a program runs. Leave --pin out.');
 }
 
 async function labOfAdapters(lab: LabSpec, words: readonly string[], args: Arguments): Promise<LabSpec> {

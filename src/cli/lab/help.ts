@@ -14,7 +14,7 @@ export async function labHelp(lab: LabSpec): Promise<string> {
   const parameters = parameterRows(lab, withOwn(lab, await discover()));
   const notes = [
     lab.forMessage &&
-      `${command('./message.js')} measures your own message, which that file exports. See docs/guide/messages.md.`,
+      `${command('./message.js')} measures your own message or request, which that file exports. See docs/guide/messages.md.`,
     '--list shows the lab’s sections, each with its algorithms and its own defaults.',
     `${commandLine('lab', '--help')} lists the flags that all labs share, such as --threads.`,
   ];

@@ -55,7 +55,8 @@ export class KeptWorkers {
     this.#firstBytes.set(open, firstBytes);
     const isLeaking = usedBytes - firstBytes > open.threads * KEPT_HEAP_MIB * 2 ** 20;
     this.parked.set(cell, open);
-    if (hasChildren || isLeaking || (hasOwnWorkers(cell) && this.runs * this.#load([]) > 1))
+    const mayDisturb = hasChildren && !cell.scenario.spec.hasIdleWorkers;
+    if (mayDisturb || isLeaking || (hasOwnWorkers(cell) && this.runs * this.#load([]) > 1))
       await this.close((one) => one === cell);
     return this.parked.has(cell);
   }
