@@ -24,8 +24,8 @@ describe('a sweep with the lab’s object', () => {
     // The object is slowest at the last point, but furthest behind at the second.
     const { record, choice } = await locks({ 'mutex()': [10, 30, 80], mcs: [20, 10, 90], futex: [20, 20, 40] });
     expect(caseOf(record, choice?.cell)).toMatchObject({ subject: 'mutex()', params: { insideNs: 2 } });
-    expect(choice?.sentence).toMatch(/use mutex\(\).* 2 ns, it takes 3\.0x as long as mcs\.$/);
-    expect(choice?.code).toContain('mutex()');
+    expect(choice?.sentence).toMatch(/use mutex\(\).* 2 ns, it takes 3\.0x as long as mcs\. To measure your own/);
+    expect(choice?.code).toBe('');
     expect(caseOf(record, choice?.alternative?.cell)).toMatchObject({ subject: 'mcs', params: { insideNs: 2 } });
     expect(choice?.alternative?.sentence).toMatch(/2 ns, mcs is 3\.0x as fast as mutex\(\), but use mcs only if/);
   });

@@ -52,12 +52,13 @@ test('a raw ring that beats ring() is offered with what it lacks', () => {
   );
 });
 
-test('the code on the screen is the object’s, even if a spin lock is far faster', () => {
+test('the screen advises the object and leads to an example, even if a spin lock is far faster', () => {
   const { text, record } = inventedScreen('locks', { ...LAPTOP, sections, choice: { effort: 'quick' } }, (name) =>
     name === 'mcs' ? 100 : 550,
   );
   expect(text).toContain('by 16 threads (200 ns in the lock, 1 µs outside), mcs is 5.5x as fast as mutex()');
-  expect(text.slice(text.indexOf('import '))).toBe("import { mutex } from 'crosscore'; const lock = mutex();");
+  expect(text).toMatch(/In your own program, use mutex\(\).* adapt docs\/examples\/rate-limiter\.js and run .*\.$/);
+  expect(text).not.toContain('import ');
   expect(record.overview.choice?.alternative?.sentence).toMatch(/use mcs only if each thread is pinned to its own CPU/);
 });
 

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { AnySubject } from '../../contract.ts';
+import { commandLine } from '../../io/command-line.ts';
 import { counted } from '../../io/counted.ts';
 import { PROJECT } from '../../io/paths.mjs';
 import { KINDS } from '../../kernel/kinds.ts';
@@ -28,6 +29,11 @@ export function usageOf(subject: AnySubject, measured: Case): string | null {
 /** Creates one of the library's objects. @param args - as source text. */
 export function objectUsage(name: string, variable: string, args: string = ''): string {
   return `import { ${name} } from 'crosscore';\nconst ${variable} = ${name}(${args});`;
+}
+
+/** A line such as `mutex()` says nothing about a program's own shared state, so the labs of locks and counters end with this. */
+export function ownStatePointer(): string {
+  return `To measure your own shared state, adapt docs/examples/rate-limiter.js and run ${commandLine('lab', './rate-limiter.js')}.`;
 }
 
 function moduleUsage({ kind, name, ...subject }: AnySubject, { params, threads }: Case): string | null {

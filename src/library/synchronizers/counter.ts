@@ -30,7 +30,8 @@ interface CounterData extends SharedData {
  * Create a shared counter.
  *
  * By default the counter is sharded: each thread adds to its own word, so threads do not contend, but `value` can be
- * stale. If threads make decisions based on the value, use the algorithm `fetch-add`.
+ * stale. With the algorithm `fetch-add`, it is always current. `add` returns nothing, so a thread that decides by the
+ * previous value, as a rate limiter does, needs `Atomics.add` or a mutex.
  *
  * @remarks Post it to workers, which call `open` to get their own handle.
  * @example
