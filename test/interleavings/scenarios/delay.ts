@@ -52,6 +52,8 @@ const selectAll: Action<Queue> = async (context) => {
   for (let taken = await next(); taken; taken = await next()) receive(context, taken.value);
 };
 
+const asleep = untilAsleep('consumer');
+
 const TAKES = { pop: [pop, drain], popAsync: [popAsync, drainAsync], select: [select, selectAll] } as const;
 
 function forEachCall(rows: (take: typeof pop, takeAll: Action<Queue>) => Rows<Queue>): Rows<Queue> {
@@ -68,15 +70,21 @@ function cutShort(capacity: number): Rows<Queue> {
       'close ends it': [{ producer: [push(1), close], consumer: [takeAll] }],
       'a third thread closes': [{ producer: [push(1)], consumer: [takeAll], main: [close] }],
       'a full queue ends it': [{ producer: [untilNoted('consumer'), push(...tooMany), close], consumer: [takeAll] }],
+      'no delay follows a full queue at once': [
+        {
+          producer: [untilNoted('consumer'), asleep, tryPush(...tooMany), asleep, push(99)],
+          consumer: [take(capacity + 2)],
+        },
+      ],
       'a failed tryPush ends it': [
-        { producer: [untilNoted('consumer'), untilAsleep('consumer'), tryPush(...tooMany)], consumer: [take(2)] },
+        { producer: [untilNoted('consumer'), asleep, tryPush(...tooMany)], consumer: [take(2)] },
         { verify: delivered(capacity) },
       ],
     })),
     'a full queue ends it for pushAsync': [{ producer: [pushAsync(...tooMany), close], consumer: [drain] }],
     'a send does not end it': [
       {
-        producer: [untilNoted('consumer'), untilAsleep('consumer'), push(1), untilAsleep('consumer'), isUnread, close],
+        producer: [untilNoted('consumer'), asleep, push(1), asleep, isUnread, close],
         consumer: [drain],
       },
     ],
