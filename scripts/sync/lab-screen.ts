@@ -22,7 +22,7 @@ const README_WAYS: readonly string[] = ['postMessage', 'channel()', 'ring()'];
 /** A lab that is made from a user's file cannot be planned again, so this has the words of the run. */
 export async function renderMessageScreen(): Promise<string> {
   const { record } = await readRun(`${referenceFolder()}/${MESSAGE_RUN}`);
-  return printed(record, { isWhole: false, tables: record.overview.tables });
+  return printed(record, { isWhole: false, tables: record.overview.tables.map((table) => shownTable(record, table)) });
 }
 
 export async function renderScreen(record: LabResult): Promise<string> {
@@ -39,20 +39,20 @@ function printed(record: LabResult, screen: Screen): string {
 
 /** Returns the screen's first table and its first finding. */
 export function renderFirstTable(record: LabResult): string {
-  const table = shownTable(record, 0);
+  const table = shownTable(record, record.overview.tables[0]);
   const caption = wrapWidth(overviewCaption(table, OPTIONS.columns), OPTIONS.columns);
   return withMainResult([renderOverviewTable(table, OPTIONS), ...caption], record);
 }
 
 /** Returns four rings of the ring lab's first table, with only their measured speeds, and its first finding. */
 export function renderRingExcerpt(record: LabResult): string {
-  const [{ table, notes }] = screenTables([withRows(record.overview.tables[0], README_RINGS)]);
+  const [{ table, notes }] = screenTables([withRows(shownTable(record, record.overview.tables[0]), README_RINGS)]);
   return withMainResult([renderOverviewTable(table, OPTIONS), ...notes], record);
 }
 
 /** Returns the rows of the ring lab's second table that send one message at a time. */
 export function renderMessagesExcerpt(record: LabResult): string {
-  const [{ table, notes }] = screenTables([withRows(record.overview.tables[1], README_WAYS)]);
+  const [{ table, notes }] = screenTables([withRows(shownTable(record, record.overview.tables[1]), README_WAYS)]);
   const key = wrapWidth(notes.join(' '), OPTIONS.columns);
   return ['```text', renderOverviewTable(table, OPTIONS), ...key, '```'].join('\n');
 }

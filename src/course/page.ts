@@ -33,7 +33,7 @@ export function coursePage(source: CoursePage): string {
   const { exercise, results, curves, command, handout, next, play } = source;
   const { id, title, task, rungs, parts } = exercise;
   const stages = stagesOf(parts, results);
-  const shown = curves ? [drawView('law-chart', curves, lawView(curves))] : [];
+  const shown = curves ? [drawView('law-chart', curves, lawView(curves), 'measured')] : [];
   const body = html`<a class="skip" href="#content">Skip to the result</a>
 <header>
 <p class="kicker">crosscore course / ${id}</p>

@@ -1,10 +1,13 @@
-/** Every chart of the recorded runs on a phone: its texts are whole, and none covers another or stands on a bar. */
+/** Every chart of the recorded runs: its texts are whole, and none covers another or stands on a bar. */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Chart as ChartClass } from 'chart.js';
 import { expect, test } from 'vitest';
+import { readRun } from '../../src/cli/lab/gallery.ts';
 import { renderPage } from '../../src/report/page/page.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
 import { RECORDED_LABS, recordedRun } from '../results/recorded-runs.ts';
 import { describeInBrowser, unfold } from './pages.ts';
 
@@ -85,17 +88,50 @@ function faultsOfTexts(): string[] {
   });
 }
 
-describeInBrowser('the charts of the recorded runs on a phone', ({ folder, visit }) => {
-  test.for(RECORDED_LABS)('%s', async (lab) => {
+/** Runs in the page. The axes of dots are drawings. */
+function faultsOfDotAxes(): string[] {
+  return [...document.querySelectorAll('tfoot svg')].flatMap((axis) => {
+    const labels = [...axis.querySelectorAll('text')]
+      .map((label) => ({ text: label.textContent, box: label.getBoundingClientRect() }))
+      .filter(({ box }) => box.width > 0)
+      .sort((a, b) => a.box.left - b.box.left);
+    return labels
+      .slice(1)
+      .flatMap(({ text, box }, at) => (box.left < labels[at].box.right ? `${text} covers ${labels[at].text}` : []));
+  });
+}
+
+describeInBrowser('the texts of charts', ({ folder, visit }) => {
+  async function expectClearTexts(record: LabResult, widths: readonly number[]) {
     const page = join(folder(), 'page.html');
-    const record = recordedRun(lab);
-    writeFileSync(page, await renderPage(record, { fileName: lab, sha256: '' }));
-    const viewport = { width: 400, height: 900 };
-    await visit('about:blank', { viewport, deviceScaleFactor: 1 }, async (tab) => {
-      await tab.addInitScript(recordTexts);
-      await tab.goto(pathToFileURL(page).href);
-      await unfold(tab);
-      expect(await tab.evaluate(faultsOfTexts)).toEqual([]);
-    });
+    writeFileSync(page, await renderPage(record, { fileName: 'run.json', sha256: '' }));
+    for (const width of widths)
+      await visit('about:blank', { viewport: { width, height: 800 }, deviceScaleFactor: 1 }, async (tab) => {
+        await tab.addInitScript(recordTexts);
+        await tab.goto(pathToFileURL(page).href);
+        await unfold(tab);
+        const faults = [...(await tab.evaluate(faultsOfTexts)), ...(await tab.evaluate(faultsOfDotAxes))];
+        expect(faults.join('; '), `${width} px`).toBe('');
+      });
+  }
+
+  test.for(RECORDED_LABS)('%s on a phone', (lab) => expectClearTexts(recordedRun(lab), [400]));
+
+  test.for([
+    'zen3-kvm-2c/ringbuf',
+    'zen3-kvm-2c/locks',
+    'zen3-kvm-2c/examples/message',
+    'laptop.simulated/locks',
+    'xeon-4s.simulated/counters',
+  ])('the gallery’s %s', async (name) => {
+    const { record } = await readRun(`reports/gallery/${name}.json.gz`);
+    await expectClearTexts(record, [400, 1280]);
+  });
+
+  test('the gallery’s three panels of latency under load, as the first chart of a page', async () => {
+    const { record } = await readRun('reports/gallery/zen3-kvm-2c/ringbuf.json.gz');
+    const findings = record.overview.findings.filter(({ section }) => section === 'load');
+    const overview = { tables: [], findings: findings.map(({ isInReportOnly: _, ...own }) => own), ranksByTime: true };
+    await expectClearTexts({ ...record, overview }, [400, 1280]);
   });
 });

@@ -55,11 +55,44 @@ describeInBrowser('the figures of a report', ({ folder, visit }) => {
     const { messages } = await visit(address, WINDOW, async (page) => {
       expect(await hasColour(await saved(page, 'PNG'))).toBe(true);
       const [{ rows, columns }] = record.overview.tables;
-      const values = rows.flatMap(({ figures }) => figures.filter((_, at) => columns[at].threads));
+      const values = rows.flatMap(({ figures }) =>
+        figures.filter((_, at) => columns[at].threads || columns[at].isCount),
+      );
       const lines: Record<string, string>[] = parse(await saved(page, 'CSV'), { bom: true, columns: true });
-      expect(lines.map((line) => Number(line.value)).sort()).toEqual(values.map((value) => value?.estimate).sort());
+      expect(lines.map((line) => Number(line.value)).sort()).toEqual(
+        values.flatMap((value) => value?.estimate ?? []).sort(),
+      );
     });
     expect(messages).toEqual([]);
+  });
+
+  test('a curve and its table, which have one title, are saved under different names', async () => {
+    await visit((await reportOf('locks', 'two L3 caches')).address, WINDOW, async (page) => {
+      const names = [];
+      for (const nth of [0, 1]) {
+        const download = page.waitForEvent('download');
+        await page.getByText('Save CSV').nth(nth).click();
+        names.push((await download).suggestedFilename());
+      }
+      expect(names[1]).toBe(names[0].replace('.csv', '-2.csv'));
+    });
+  });
+
+  test('each file of the printed code is copied by its own button', async () => {
+    const path = join(folder(), 'message.json');
+    writeWhole(path, '{}');
+    const { record } = await readRun('reports/gallery/zen3-kvm-2c/examples/message.json.gz');
+    const address = pathToFileURL(await writeReport(path, record)).href;
+    await visit(address, { ...WINDOW, permissions: ['clipboard-read', 'clipboard-write'] }, async (page) => {
+      const files = [];
+      for (const block of await page.locator('#choice > .code').all()) {
+        await block.getByRole('button').click();
+        await block.getByText('Copied').waitFor();
+        files.push(await page.evaluate(() => navigator.clipboard.readText()));
+      }
+      expect(files).toHaveLength(2);
+      expect(files.join('')).toBe(`${record.overview.choice?.code}\n`);
+    });
   });
 
   test('a saved chart is the same on a dark, scrolled phone as in a wide window', async () => {

@@ -110,7 +110,7 @@ test('a changed benchmark loop is marked on the slide and in the CSV file of two
   const { table, notes } = slideOf(answer);
   expect(table.rows[0].name).toMatch(/\*$/);
   expect(notes[0]).toContain('different benchmark loops');
-  expect([...mainCsv(mainTable(answer), answer)][1]).toMatch(/,loop\n$/);
+  expect([...mainCsv(mainTable(answer), answer)][1]).toMatch(/,loop,measured,\n$/);
 });
 
 test('all tables refer to one machine, although each machine is the slower one somewhere', async () => {

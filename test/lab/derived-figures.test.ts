@@ -10,7 +10,7 @@ import { measurementsTable } from '../../src/report/page/measurements.ts';
 import { renderTable } from '../../src/report/terminal/table.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { typicalCpuNs } from '../../src/results/values/cpu-per-operation.ts';
-import { barShares } from '../../src/results/values/overview-table.ts';
+import { barShares, shownTable } from '../../src/results/values/overview-table.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { workShares } from '../../src/results/values/work-shares.ts';
 import { subjects } from '../labs/invented-runs.ts';
@@ -42,10 +42,11 @@ const section = { ...run.sections[0], cells: [tas.id, mcs.id], baseline: mcs.id 
 const record: LabResult = { ...run, cells: [tas, mcs], sections: [section] };
 
 function tableOf(spec: Partial<TableSpec>) {
-  return overviewTables(
+  const [table] = overviewTables(
     { tables: [{ name: 'Locks', section: section.id, ...spec }] },
     new Findings(record, subjects),
-  )[0];
+  );
+  return shownTable(record, table);
 }
 
 test.for<[string, Partial<TableSpec>, string[]]>([

@@ -1,10 +1,12 @@
 /** The curves with which the labs on locks, counters, barriers and speedup open, from invented times. */
+
 import { describe, expect, test } from 'vitest';
 import { readLabRun } from '../../src/cli/lab/gallery.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { tableEntries } from '../../src/report/page/table-csv.ts';
 import { screenTables } from '../../src/report/terminal/screen-tables.ts';
 import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
+import { shownTables } from '../../src/results/values/overview-table.ts';
 import { concludedFrom, plannedFor, sentences } from '../lab/invented-experiments.ts';
 import { invent, withFigures } from './invented-runs.ts';
 import { type InventedMachine, inventedScreen, type Timing } from './invented-screens.ts';
@@ -44,7 +46,7 @@ describe.for([
     expect(record.overview.findings[0].table).toBe(0);
     expect(record.overview.choice?.sentence).toMatch(/^In your own program, use/);
     if (effort === 'default')
-      expect([curve.rows.length, next.title]).toEqual([rows, expect.stringMatching(/with 16 threads$/)]);
+      expect([curve.rows.length, next.title]).toEqual([rows, expect.stringMatching(/with 16 threads \(/)]);
   });
 
   test('two CPUs have no curve', () => {
@@ -185,9 +187,9 @@ describe('in a simulation, a finding names only differences beyond the model’s
 });
 
 test('a simulated lock curve shows its throughputs beside “changes hands”, and saves both as simulated', async () => {
-  const [curve] = (await readLabRun('locks', 'simulated')).overview.tables;
+  const [curve] = shownTables(await readLabRun('locks', 'simulated'));
   expect(screenTables([curve])[0].table.heads).toEqual(['1', '2', '4', '8', '16', 'changes hands']);
-  expect(tableEntries(curve).filter(({ isSimulated }) => !isSimulated)).toEqual([]);
+  expect(tableEntries(curve).filter(({ source }) => source !== 'simulated')).toEqual([]);
 });
 
 test('a curve that still rises beyond a boundary is said to bend there', () => {
@@ -200,8 +202,8 @@ test('a curve that still rises beyond a boundary is said to bend there', () => {
 
 test.for(['locks', 'counters', 'barriers'])('each workload of %s has the threads of its title or its head', (lab) => {
   for (const machine of [{ shape: {} }, SERVER]) {
-    const { tables, record } = inventedScreen(lab, machine, () => 500_000);
-    const { title, heads, rows } = tables.find(({ shaded }) => shaded)!;
+    const { record } = inventedScreen(lab, machine, () => 500_000);
+    const { title, heads, rows } = record.overview.tables.find(({ shaded }) => shaded)!;
     for (const [at, head] of heads.entries()) {
       const [, stated] = /(\d+|one) thread/.exec(`${head} ${title}`) ?? [];
       const cells = record.cells.filter(({ id }) => rows.some((row) => row.cells[at] === id));

@@ -17,6 +17,7 @@ import { renderPage } from '../../src/report/page/page.ts';
 import { loadView, viewNames } from '../../src/report/page/view-folder.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { shownTable } from '../../src/results/values/overview-table.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { subjects } from './invented-runs.ts';
@@ -96,7 +97,12 @@ async function textsOf(lab: LabSpec, record: LabResult): Promise<string[]> {
   const output = { columns: 100, colour: false, line: (text = '') => void texts.push(text) } as unknown as Output;
   const summaries = summarize(record);
   for (const tables of [[], overviewTables(lab.overview, new Findings(record, subjects))])
-    printResult(output, record, { isWhole: tables.length === 0, tables }, {});
+    printResult(
+      output,
+      record,
+      { isWhole: tables.length === 0, tables: tables.map((table) => shownTable(record, table)) },
+      {},
+    );
   texts.push(record.headline, ...statementsOf(record));
   for (const summary of summaries)
     for (const name of summary.section.views)

@@ -118,14 +118,9 @@ test('counter(threads) has no more shards than threads', () => {
   expect(sizedCounter.peer?.code?.({ threads: 3 })).toContain('counter({ threads: 3 })');
 });
 
-test('only rings get simulated counts, even if a stored table of locks asks for them', () => {
-  const headsOf = ({ record, tables: [table] }: Screen): readonly string[] => {
-    const cases = record.cells.map(({ id }) => ({ cell: id, transfers: 2, atomicWrites: 1, ns: 100 }));
-    const overview = { tables: [{ ...table, countsTransfers: true as const }], findings: [], ranksByTime: true };
-    return shownTables({ ...record, overview, traffic: { cases, diagrams: [] } })[0].heads;
-  };
-  expect(headsOf(inventedScreen('ringbuf', { shape: {}, sections: ['one-at-a-time'] }, () => 100))).toContain(
-    'transfers*',
-  );
-  expect(headsOf(locks())).toEqual(['2 threads', 'changes hands']);
+test('a table has no simulated counts beside its measured values', () => {
+  const { record } = inventedScreen('ringbuf', { shape: {}, sections: ['one-at-a-time'] }, () => 100);
+  const cases = record.cells.map(({ id }) => ({ cell: id, transfers: 2, atomicWrites: 1, ns: 100 }));
+  const [{ columns }] = shownTables({ ...record, traffic: { cases, diagrams: [] } });
+  expect(columns.map(({ quantity }) => quantity)).toEqual(['rate']);
 });

@@ -1,11 +1,10 @@
 /** What a screen derives from the time of a pause, and from simulations. */
 
 import { expect, test } from 'vitest';
-import { countsText } from '../../src/report/traffic/wording.ts';
+import { countsText, missNotice } from '../../src/report/traffic/wording.ts';
 import { exclusionOf } from '../../src/results/caveats/ranking-rule.ts';
 import type { LabResult, TrafficDiagram } from '../../src/results/format/schema.ts';
 import { upgradeRun } from '../../src/results/format/upgrade-run.ts';
-import { shownTable } from '../../src/results/values/overview-table.ts';
 import { machineOfRun } from '../../src/simulate/traffic/machine-of-run.ts';
 import { inventedScreen } from './invented-screens.ts';
 
@@ -40,13 +39,12 @@ test.for([
   [55, true],
   [190, true],
   [210, false],
-] as const)('a simulation of %i ns for a ring of 100 ns has its counts shown: %s', ([ns, isShown]) => {
+] as const)('a simulation of %i ns for a ring of 100 ns has its counts, and no notice: %s', ([ns, isShown]) => {
   const counts = { cell: fastForward.id, transfers: 2.7, atomicWrites: 2, ns };
-  const other = { ...counts, cell: record.overview!.tables[0].rows[0].cells[0]!, ns: 100 };
-  const simulated = { ...record, traffic: { cases: [other, counts], diagrams: [] } };
-  const row = shownTable(simulated, 0).rows.find(({ name }) => name === fastForward.subject);
-  expect(row?.values.slice(1)).toEqual(isShown ? ['2.7', '2.0'] : ['–', '–']);
-  expect(countsText(simulated, counts as TrafficDiagram) !== undefined).toBe(isShown);
+  expect(countsText(record, counts as TrafficDiagram) !== undefined).toBe(isShown);
+  const notice = missNotice(record, counts as TrafficDiagram);
+  if (isShown) expect(notice).toBeUndefined();
+  else expect(notice).toContain(ns < 100 ? '2.2x as fast' : '2.1x as slow');
 });
 
 test('in an old simulation, a FastForward ring is not ranked, and the other rings are', () => {

@@ -86,11 +86,9 @@ describe.for(RUNS)('%s', ([, recordOf]) => {
   });
 });
 
-test.for([
-  ['ringbuf', 'transfers*'],
-  ['replication', 'after a crash'],
-])('only --verbose has the simulated columns of %s', async ([name, head]) => {
-  const { record } = await readRun(`reports/gallery/epyc-kvm-2c/${name}.json`);
+test('only --verbose has the simulated columns of a measured table', async () => {
+  const { record } = await readRun('reports/gallery/epyc-kvm-2c/replication.json');
+  const head = 'after a crash';
   expect([false, true].map((verbose) => screenFor(record, verbose).text.includes(head))).toEqual([false, true]);
 });
 
@@ -133,7 +131,7 @@ test.for([
 
 test('a sweep of a parameter names its threads, and the column with the bars', async () => {
   const planned = await plannedFor(['barriers', '--param', 'workNs=0,500', '--threads', '2']);
-  const [table] = concludedFrom(planned, (name) => 1000 * name.length).overview!.tables;
+  const [table] = shownTables(concludedFrom(planned, (name) => 1000 * name.length));
   expect(table.onScreen?.title).toContain('2 threads');
   const notesAt = (columns: number) => screenTables([table], columns)[0].notes.join();
   expect(notesAt(120)).toMatch(/The bars show the values with .*500 ns/);

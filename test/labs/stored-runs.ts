@@ -7,9 +7,11 @@ import type { AnyRun } from '../../src/results/format/schema.ts';
 const PROJECT = join(import.meta.dirname, '../..');
 
 /** The labs' runs in a folder of the project and its subfolders, those of suites included, each with a name. */
-export function storedRuns(folder: string): [name: string, run: AnyRun][] {
+export function storedRuns(folder: string, subfolders = '**/'): [name: string, run: AnyRun][] {
   const root = resolve(PROJECT, folder);
-  const paths = globSync('**/*.json{,.gz}', { cwd: root }).filter((path) => !/native|profile/.test(basename(path)));
+  const paths = globSync(`${subfolders}*.json{,.gz}`, { cwd: root }).filter(
+    (path) => !/native|profile/.test(basename(path)),
+  );
   return paths.flatMap((path) =>
     readResults(readResultFile(join(root, path))).runs.map((run): [string, AnyRun] => [
       `${path} (${run.lab.name})`,

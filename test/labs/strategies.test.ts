@@ -59,7 +59,7 @@ describe('the locks lab', () => {
       ['mutex()'],
     ]);
     expect(valuesOf(0, 'mutex()')).not.toContain('–');
-    expect(tables[0].heads.slice(2)).toEqual([
+    expect(record.overview.tables[0].heads.slice(2)).toEqual([
       'changes hands',
       '16 cache lines, 200 ns outside',
       '200 ns inside, 1 µs outside',

@@ -80,9 +80,9 @@ describe('the lock lab', () => {
     const page = await renderPage(record, { fileName: 'run.json', sha256: '' });
     const [part] = page.split('id="choice"')[1].split('</section>');
     const open = part.replaceAll(/<details.*?<\/details>/gs, '');
-    expect(part).toMatch(/<summary>An alternative[^<]*<\/summary><p>[^<]* only if [^<]*<\/p><pre>/);
+    expect(part).toMatch(/<summary>An alternative[^<]*<\/summary><p>[^<]* only if [^<]*<\/p><div class="code"><pre/);
     expect(open).not.toContain('only if');
-    expect(open.match(/<pre>/g)).toHaveLength(1);
+    expect(open).not.toContain('<pre');
   });
 
   test('contrasts the overtakes, because a pause by the OS can make a fair lock wait as long', () => {
@@ -146,7 +146,7 @@ describe('the lock lab', () => {
       (run) => hasFewAcquisitions(withWaits(run, waits)),
     );
     expect(tables.map(({ title, rows }) => [title, rows.length])).toEqual([
-      [expect.stringMatching(/with 16 threads$/), 9],
+      [expect.stringMatching(/with 16 threads \(/), 9],
     ]);
     expect(record.headline).toMatch(/^futex starved a thread.* 1,400 times.* 800 times/);
   });
@@ -251,7 +251,9 @@ describe('CPU time', () => {
   test('it never exceeds the CPUs, although the counters of oversubscribed threads do', async () => {
     const crowded = await plannedFor('locks --section fairness --subjects ticket'.split(' '));
     const { overview } = concludedFrom(crowded, () => ({ ns: 30_000, busy: () => 0.29 }));
-    const cpus = overview!.tables.at(-1)!.rows[0].figures.at(-1);
+    const cpus = overview!.tables
+      .flatMap(({ rows }) => rows[0].figures)
+      .findLast((value) => value?.quantity === 'cpus-busy');
     expect(cpus).toMatchObject({ quantity: 'cpus-busy', estimate: 4, high: 4 });
   });
 });

@@ -59,7 +59,7 @@ test('a clear factor stands at the subject of its sentence', () => {
     },
   };
   const labels = (cells: string[], isClear: boolean, shown: 'time' | 'speed') =>
-    tableBars(tables[shown], { cells, isClear }).map(({ label }) => label);
+    tableBars(tables[shown], { cells, isClear }).map(({ factor }) => factor);
   expect(labels([slow, fast], true, 'time')).toEqual(['', '4.0x']);
   expect(labels([fast, slow], true, 'time')).toEqual(['4.0x as fast', '']);
   expect(labels([fast, slow], true, 'speed')).toEqual(['4.0x', '']);
@@ -70,7 +70,7 @@ test('a clear factor stands at the subject of its sentence', () => {
 test('of two values of one case, the slower has the factor', () => {
   const rows = table.rows.slice(0, 2).map((row) => ({ ...row, cells: ['pairs'] }));
   const bars = tableBars({ ...table, rows, barColumn: 0 }, { cells: ['pairs'], isClear: true });
-  expect(bars.map(({ label }) => label)).toEqual(['', '4.0x']);
+  expect(bars.map(({ factor }) => factor)).toEqual(['', '4.0x']);
 });
 
 test('bars of a derived column do not get the factor of the times', () => {
@@ -78,7 +78,7 @@ test('bars of a derived column do not get the factor of the times', () => {
     .slice(0, 2)
     .map((row) => ({ ...row, cells: [row.name, row.name], figures: [row.figures[0], row.figures[0]] }));
   const bars = tableBars({ ...table, rows, barColumn: 1 }, { cells: rows.map(({ name }) => name), isClear: true });
-  expect(bars.map(({ label }) => label)).toEqual(['', '']);
+  expect(bars.map(({ factor }) => factor)).toEqual(['', '']);
 });
 
 test('an outlier gives every kind of bars a logarithmic scale', () => {

@@ -10,6 +10,7 @@ import { scoreboardOf } from '../../src/report/scoreboard/scoreboard.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { withWholeOverview } from '../../src/results/format/upgrade-run.ts';
 import { screenFindings } from '../../src/results/text/finding-text.ts';
+import { shownTables } from '../../src/results/values/overview-table.ts';
 import { experiment, sentences } from '../lab/invented-experiments.ts';
 import { inventedScreen, type Timing } from '../labs/invented-screens.ts';
 
@@ -46,7 +47,7 @@ test('a cell has its time, and a shade that depends on the ratio but not on the 
 });
 
 test('the page and the slide open with the declared table, which has the recommended lock', async () => {
-  const [declared, costs] = locks.overview!.tables;
+  const [declared, costs] = shownTables(locks);
   const { page, table: slide } = await renderReport(locks, SOURCE);
   const [opening] = /<h1.*?<h2/s.exec(page)!;
   const [figure] = /<figure.*?<\/figure>/s.exec(opening)!;

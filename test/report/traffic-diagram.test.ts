@@ -56,7 +56,7 @@ test('the transfers by thread count are a simulated curve, in which the user’s
     x: 8,
     value: 12.345,
     quantity: 'transfers',
-    isSimulated: true,
+    source: 'simulated',
   });
   expect([['ticket'], ['hemlock']].map((mine) => chartWith(mine).data.datasets[0].isEmphasized)).toEqual([true, false]);
 });

@@ -10,7 +10,7 @@ import { shownSummaries } from '../../src/report/charts/shown-summaries.ts';
 import { scoreboardOf } from '../../src/report/scoreboard/scoreboard.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { barShares } from '../../src/results/values/overview-table.ts';
+import { barShares, shownTable } from '../../src/results/values/overview-table.ts';
 import { atOneDistance } from '../../src/results/values/trials-at-distance.ts';
 import { onMachines, rounded } from '../compare/lab-screens.ts';
 import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';
@@ -86,7 +86,7 @@ describe('a user’s scenario with two functions', () => {
       ...table,
       rows: table.rows.map((row) => ({ ...row, size: 1, values: ['?'] })),
     }));
-    expect(barShares(tables[0])).toEqual([1, expect.closeTo(0.5)]);
+    expect(barShares(shownTable(record, tables[0]))).toEqual([1, expect.closeTo(0.5)]);
     expect(await valuesIn({ ...record, overview: { ...record.overview!, tables } })).toEqual(expected);
   });
 

@@ -1,3 +1,4 @@
+import { shownFigure } from '../../../src/results/values/shown-figure.ts';
 import { simulatedMachine } from '../../../src/simulate/machine.ts';
 import { curvePicture } from '../curve-picture.ts';
 import { drawTimes } from './costs.ts';
@@ -59,7 +60,7 @@ function drawCurves(curves: readonly Curve[]): string {
     style,
     points: rates.map((estimate, at) => ({
       count: THREADS[at],
-      value: { cells: [], quantity: 'rate', unit: 'M/s', estimate, low: null, high: null },
+      value: shownFigure({ cells: [], quantity: 'rate', unit: 'M/s', estimate, low: null, high: null }, 'simulated'),
     })),
   }));
   const panels = [{ title: '', lines, boundaries: BOUNDARIES }];

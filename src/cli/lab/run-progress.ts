@@ -1,7 +1,7 @@
 import type { RunProgress } from '../../lab/measure/run.ts';
 import { barsNote, renderOverviewTable } from '../../report/terminal/overview-table.ts';
 import { screenTables } from '../../report/terminal/screen-tables.ts';
-import type { OverviewTable } from '../../results/format/schema.ts';
+import type { ShownTable } from '../../results/values/shown-table.ts';
 import type { Output } from '../terminal/output.ts';
 import type { ExpectedDuration } from './expected-duration.ts';
 
@@ -10,8 +10,8 @@ export function runProgress(output: Output, shares?: ExpectedDuration['shares'])
   const { progress } = output;
   let share = 0;
   const visits = new Map<string, number>();
-  const showTable = (stored: OverviewTable): void => {
-    const [{ table }] = screenTables([stored]);
+  const showTable = (whole: ShownTable): void => {
+    const [{ table }] = screenTables([whole]);
     progress.showBelow((columns) => [
       'Provisional, from the trials so far:',
       ...renderOverviewTable(table, { columns, colour: output.colour }).split('\n'),

@@ -1,4 +1,5 @@
 /** The page of `npm run trend`: the geometric mean of each lab, then every case. */
+
 import { counted } from '../../io/counted.ts';
 import { type Html, html } from '../../io/html/html.ts';
 import { moment } from '../../io/moment.ts';
@@ -6,9 +7,11 @@ import { duration, times } from '../../io/quantity.ts';
 import { costAxis, logAxis } from '../../report/charts/axis.ts';
 import { renderFramedPage } from '../../report/page/framed-page.ts';
 import { drawView, folded, renderFigure, renderTwin, type Shown } from '../../report/page/section.ts';
+import { isSimulated } from '../../results/caveats/model-error.ts';
 import { sweptLabel } from '../../results/text/cell-name.ts';
 import { rowLabels, sweepValue } from '../../results/text/row-label.ts';
 import { backendName } from '../../results/text/series-style.ts';
+import type { Source } from '../../results/values/shown-figure.ts';
 import { keyOf } from '../shared/cases/cases.ts';
 import { changedScenarios, changesSinceFirst, type LabTrend, type Trend, type TrendPoint } from './trend.ts';
 import { type TrendLine, trendChart } from './trend-chart.ts';
@@ -53,6 +56,11 @@ function transitionsByStep(labs: readonly LabTrend[]): Map<number, Transition[]>
   return Map.groupBy(all, ({ after }) => after.step);
 }
 
+function sourceOfTrend({ labs }: Trend): Source {
+  const records = labs.flatMap(({ points }) => points.flatMap((point) => point.records));
+  return records.some(isSimulated) ? 'simulated' : 'measured';
+}
+
 function overviewOf(trend: Trend): Shown {
   const lines = trend.labs.map(
     ({ name, points }): TrendLine => ({
@@ -71,7 +79,12 @@ function overviewOf(trend: Trend): Shown {
       measure: { quantity: title, unit: 'x' },
     }),
   );
-  return drawView('overview', { title }, { sentence: `Each lab's ${title}; lower is faster.`, chart, table: null });
+  return drawView(
+    'overview',
+    { title },
+    { sentence: `Each lab's ${title}; lower is faster.`, chart, table: null },
+    sourceOfTrend(trend),
+  );
 }
 
 interface NamedCase {
@@ -122,6 +135,7 @@ function caseCharts({ points }: LabTrend, trend: Trend, id: string): Shown[] {
       id: `${id}-${at}`,
       title,
       result: { sentence: `${title}: time per operation`, chart, table },
+      source: sourceOfTrend(trend),
       image: null,
     };
   });

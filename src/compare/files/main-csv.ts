@@ -36,6 +36,8 @@ export const MAIN_COLUMNS = [
   'cpu_ns_per_op',
   'cpus_busy',
   'differs',
+  'source',
+  'marks',
 ] as const;
 
 type Line = Partial<Record<(typeof MAIN_COLUMNS)[number], CsvValue>>;
@@ -48,7 +50,7 @@ export function* mainCsv(main: SpeedTable, { comparison, opening }: Answer): Gen
   for (const table of [main, ...others])
     for (const row of table.rows.filter((own) => table === main || hasTimedWaits(own)))
       for (const [side, { title, machine }] of comparison.sides.entries()) {
-        const { unit, estimate, low, high } = row.bySide[side]?.figure ?? {};
+        const { unit, estimate, low, high, source, marks } = row.bySide[side]?.figure ?? {};
         const hasSpeedups = row.speedups.some(Boolean);
         const speedup = row.speedups[side];
         const line: Line = {
@@ -66,6 +68,8 @@ export function* mainCsv(main: SpeedTable, { comparison, opening }: Answer): Gen
           speedup_low: speedup?.low,
           speedup_high: speedup?.high,
           differs: row.differs,
+          source,
+          marks: marks?.join('; '),
           ...(estimate !== undefined && measurementsOf(row.runs[side], series)),
         };
         yield csvLine(MAIN_COLUMNS.map((column) => line[column]));

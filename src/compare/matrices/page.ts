@@ -16,7 +16,7 @@ import { type Matrix, matricesHeadline, matricesNote } from './matrices.ts';
 export function renderMatrices(matrices: readonly Matrix[]): string {
   const title = `Core-to-core latency: ${listed(matrices.map(({ name }) => name))}`;
   const sentence = 'Each line spans the nearest to the farthest pair of CPUs, with a dot at the median.';
-  const published = drawView('published', { title }, { sentence, ...publishedChart(matrices) });
+  const published = drawView('published', { title }, { sentence, ...publishedChart(matrices) }, 'measured');
   const tours = matrices.map(tourOf);
   const steps = stepsOf(tours);
   const maps = matrices.map((matrix, at) => {
@@ -26,6 +26,7 @@ export function renderMatrices(matrices: readonly Matrix[]): string {
       `map-${at}`,
       { title: matrix.name },
       { ...groups, chart: heatChart([tours[at]], order, steps) },
+      matrix.source,
     );
     const content = html`<p>${groups.sentence}</p>${renderFigure(shown)}
 ${groups.table && folded('The groups as a table', renderTwin(`${matrix.name}, groups`, groups.table))}`;

@@ -4,6 +4,7 @@ import { drawCurves } from '../../report/page/curves.ts';
 import { renderFigure, type Shown } from '../../report/page/section.ts';
 import { seriesName } from '../../report/page/table.ts';
 import { roundTripPhrase } from '../../results/text/distance-text.ts';
+import type { Source } from '../../results/values/shown-figure.ts';
 import type { ShownCurves } from '../files/shown-curves.ts';
 import type { LabComparison } from '../shared/schema.ts';
 
@@ -11,12 +12,15 @@ import type { LabComparison } from '../shared/schema.ts';
 export class Figures {
   readonly shown: Shown[] = [];
 
-  /** @param sentence - the chart's name for screen readers. */
-  add(sentence: string, chart: ChartSpec | null): Content {
+  /**
+   * @param title - that of its saved files.
+   * @param sentence - the chart's name for screen readers.
+   */
+  add(title: string, sentence: string, chart: ChartSpec | null, source: Source): Content {
     const id = `chart-${this.shown.length}`;
-    const shown = { id, title: sentence, isDiagnostic: false, result: { sentence, chart, table: null }, image: null };
+    const shown = { id, title, isDiagnostic: false, result: { sentence, chart, table: null }, source, image: null };
     this.shown.push(shown);
-    return renderFigure(shown);
+    return renderFigure(shown, title);
   }
 
   /** Returns nothing without curves. */

@@ -12,6 +12,8 @@ const MAX_HEIGHT_PX = 520;
 
 export interface HeatMap extends ViewResult {
   readonly side: number;
+  /** Names the machine, for a saved copy. */
+  readonly title: string;
 }
 
 /** Of the first case that all sides toured, across each side's runs. Empty without one. */
@@ -37,8 +39,13 @@ export function heatMapsOf({ rows }: ComparedSection, { sides }: LabComparison):
     const chart = heatChart([tour], order, steps);
     return {
       side: tour.side,
+      title: `Latency between CPUs on ${sides[tour.side].title}`,
       sentence,
-      chart: { ...chart, heightPx: Math.min(chart.heightPx, MAX_HEIGHT_PX) },
+      chart: {
+        ...chart,
+        options: { ...chart.options, panel: sides[tour.side].title },
+        heightPx: Math.min(chart.heightPx, MAX_HEIGHT_PX),
+      },
       table: null,
     };
   });

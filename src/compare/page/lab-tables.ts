@@ -1,9 +1,11 @@
 /** The tables of a comparison on its page. */
+
 import type { Content, Html } from '../../io/html/html.ts';
 import { FirstMention } from '../../report/page/first-mention.ts';
 import { renderTable } from '../../report/page/table.ts';
 import { declaredNotes, declaredRows } from '../../report/scoreboard/declared-rows.ts';
 import { shadedTable } from '../../report/scoreboard/shaded-table.ts';
+import { shownTable } from '../../results/values/overview-table.ts';
 import { type ShownTable, withIntervals } from '../../results/values/shown-table.ts';
 import { summarize } from '../../results/values/summary.ts';
 import { workloadsOf } from '../../results/values/workloads.ts';
@@ -29,7 +31,9 @@ export function renderShadedTables({ shaded, workloads }: ComparedLab, compariso
   const first = new FirstMention([]);
   return shaded.map((values, side) => {
     if (values === undefined) return null;
-    const { record, table } = values;
+    const { record, table: stored } = values;
+    // The comparison's other tables have these names, without the units and the thread counts of one machine.
+    const table = { ...shownTable(record, stored), title: stored.title, heads: stored.heads };
     const summaries = summarize(record);
     const measured = declaredRows(record, table, summaries, workloadsOf(record, summaries));
     if (measured === undefined) return null;

@@ -1,4 +1,4 @@
-import type { OverviewTable } from '../../results/format/schema.ts';
+import type { LabTable } from '../../results/values/overview-table.ts';
 import type { Random } from '../../stats/random.ts';
 import type { Group } from '../plan/groups.ts';
 import type { Plan, PlannedCell } from '../plan/plan.ts';
@@ -21,7 +21,7 @@ export interface RunProgress {
   visit(done: number, cell: PlannedCell, what: string, share: number): void;
   trial(cell: PlannedCell, trial: MeasuredTrial): void;
   /** Gets the lab's first table once each of its cases has a trial, and later versions between blocks. */
-  table?(table: OverviewTable): void;
+  table?(table: LabTable): void;
 }
 
 /** What the groups of a run share. */

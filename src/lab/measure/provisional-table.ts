@@ -2,8 +2,9 @@
 
 import type { AnySubject } from '../../contract.ts';
 import { crowdedId } from '../../results/format/crowded-section.ts';
-import type { LabResult, OverviewTable } from '../../results/format/schema.ts';
+import type { LabResult } from '../../results/format/schema.ts';
 import { functionViews } from '../../results/values/function-views.ts';
+import { type LabTable, shownTable } from '../../results/values/overview-table.ts';
 import { distancesOf, mainDistance } from '../../stats/distances.ts';
 import { withUnrankedLast } from '../conclude/experiment/unranked-rows.ts';
 import { Findings } from '../conclude/findings.ts';
@@ -36,7 +37,7 @@ export class ProvisionalTable {
   }
 
   /** Returns the table if each of its cases has a new trial, and an update is due. */
-  update(runs: readonly CellRun[]): OverviewTable | undefined {
+  update(runs: readonly CellRun[]): LabTable | undefined {
     const candidate = this.#candidates.at(0);
     const beganMs = performance.now();
     if (candidate === undefined || beganMs < this.#dueMs) return undefined;
@@ -71,14 +72,14 @@ export class ProvisionalTable {
     return shown.some(({ trials }) => trials.length > 0) ? shown : own;
   }
 
-  #tableOf(spec: TableSpec, runs: readonly CellRun[]): OverviewTable | undefined {
+  #tableOf(spec: TableSpec, runs: readonly CellRun[]): LabTable | undefined {
     try {
       const record = this.#recordOf(runs);
       const view = functionViews(record).at(0)?.record;
       const table = { ...spec, name: view?.sections[0].title ?? spec.name };
       const found = new Findings(view ?? record, this.#subjects);
       const shown = overviewTables({ tables: [table] }, found).at(0);
-      return shown && withUnrankedLast(found, shown);
+      return shown && shownTable(found.record, withUnrankedLast(found, shown));
     } catch {
       return undefined; // a lab's bug must not cost the trials, and the final analysis reports it
     }

@@ -1,21 +1,23 @@
 /** Every curve by thread count, in panels that share both axes. Each line is named at its end. */
+
 import type { Backend } from '../../contract.ts';
 import { counted } from '../../io/counted.ts';
-import type { Figure } from '../../results/format/schema.ts';
+import { NOISY_MARK, NOISY_NOTE } from '../../results/caveats/noisy-value.ts';
 import { statedValue } from '../../results/text/figure-text.ts';
 import { lineStyle } from '../../results/values/series.ts';
+import type { ShownFigure, Source } from '../../results/values/shown-figure.ts';
 import { isTime } from '../../results/values/table-values.ts';
 import { type Axis, enclosingLogAxis, labelLines, linearAxis, markText, sweptAxis } from './axis.ts';
 import { boundaryLine, chartOptions, type LinePosition } from './options.ts';
 import { revealingDashes } from './overlaps.ts';
-import type { ChartSpec } from './view.ts';
+import type { ChartValue, SavedChart } from './view.ts';
 
 type Json = Record<string, unknown>;
 
 export interface CurvePoint {
   readonly count: number;
   /** Its estimate is positive unless it is a count, and all points have one unit. */
-  readonly value: Figure;
+  readonly value: ShownFigure;
 }
 
 export interface CurveLine {
@@ -31,7 +33,7 @@ export interface CurveLine {
   /** The text above the chart is about it. */
   readonly isEmphasized?: boolean;
   /** What its speed costs, in parentheses after its last value. */
-  readonly aside?: string | undefined;
+  readonly aside?: { readonly name: string; readonly text: string; readonly value: ShownFigure } | undefined;
   /** At least one, in ascending order of their counts. */
   readonly points: readonly CurvePoint[];
 }
@@ -55,7 +57,6 @@ export interface CurvePanel {
   readonly lines: readonly CurveLine[];
   readonly guides?: readonly Guide[];
   readonly boundaries: readonly Boundary[];
-  readonly isSimulated?: boolean;
 }
 
 export interface Curves {
@@ -97,7 +98,7 @@ export function panelsPerRow({ panels: { length } }: Curves): number {
 }
 
 /** Returns a chart for each panel. */
-export function panelCharts(curves: Curves, { widthPx, heightPx }: PanelSize): ChartSpec[] {
+export function panelCharts(curves: Curves, { widthPx, heightPx }: PanelSize): SavedChart[] {
   const { panels, hasIdeal = false } = curves;
   const guided = panels.flatMap(({ guides = [] }) => guides.flatMap(({ data }) => data.map(({ x }) => x)));
   const counts = countsOf(panels);
@@ -127,11 +128,22 @@ export function panelCharts(curves: Curves, { widthPx, heightPx }: PanelSize): C
       type: 'scatterWithErrorBars',
       heightPx,
       ...(widthPx !== undefined && { widthPx }),
-      ...(panel.isSimulated && { isSimulated: true }),
+      source: sourceOfPanel(panel),
+      furtherValues: panel.lines.flatMap(asideValue),
       data: { datasets: [...lineDatasets(panel, y, hasValues), ...guidesOf(panel)] },
       options: { ...chartOptions(x, y, Object.fromEntries(boundaries), false), endLabels, panel: panel.title },
     };
   });
+}
+
+function sourceOfPanel(panel: CurvePanel): Source {
+  return pointsOf([panel]).some(({ value }) => value.source === 'simulated') ? 'simulated' : 'measured';
+}
+
+function asideValue({ name, points, aside }: CurveLine): ChartValue[] {
+  if (aside === undefined) return [];
+  const { quantity, unit, estimate } = aside.value;
+  return [{ row: name, column: aside.name, x: points[points.length - 1].count, quantity, unit, value: estimate }];
 }
 
 /** As many times as fast as there are threads. */
@@ -155,7 +167,9 @@ export function curveNotes({ panels, notes, areCounts }: Curves): string[] {
   const direction = isTime(points[0].value) ? 'lower' : 'higher';
   const hasWhiskers = points.some(({ value: { low, high } }) => low !== high);
   const whiskers = hasWhiskers ? ['Whiskers are 95 % confidence intervals.'] : [];
-  return [`Both axes are logarithmic, and ${direction} is faster.`, ...whiskers, ...notes];
+  const ends = panels.flatMap(({ lines }) => lines.map((line) => line.points[line.points.length - 1]));
+  const marks = ends.some(({ value }) => value.marks.includes('noisy')) ? [NOISY_NOTE] : [];
+  return [`Both axes are logarithmic, and ${direction} is faster.`, ...whiskers, ...marks, ...notes];
 }
 
 /** Returns what a panel shows, for readers who cannot see it. */
@@ -211,10 +225,10 @@ function lineDatasets({ lines }: CurvePanel, y: Axis, hasValues: boolean): Json[
 function lineDataset(line: CurveLine, hasValues: boolean): Json {
   const { name, style, backend = 'wasm', points, isControl, isFitted, isEmphasized = false } = line;
   const data = points.map((point) => {
-    const { estimate, low, high } = point.value;
+    const { estimate, low, high, marks } = point.value;
     const text = `${name}: ${pointText(point)}`;
     const interval = low === null || high === null ? {} : { yMin: low, yMax: high };
-    return { x: point.count, y: estimate, ...interval, text };
+    return { x: point.count, y: estimate, ...interval, text, marks };
   });
   return {
     ...lineStyle({ name, subject: style, backend }),
@@ -233,12 +247,16 @@ function lineDataset(line: CurveLine, hasValues: boolean): Json {
 
 function endLabel({ name, points, aside }: CurveLine, hasValue: boolean): string[] {
   if (!hasValue) return labelLines(name);
-  const value = statedValue(points[points.length - 1].value);
-  return [...labelLines(name), aside === undefined ? value : `${value} (${aside})`];
+  const value = valueText(points[points.length - 1].value);
+  return [...labelLines(name), aside === undefined ? value : `${value} (${aside.text})`];
 }
 
 function pointText(point: CurvePoint): string {
-  return `${statedValue(point.value)} with ${counted(point.count, 'thread')}`;
+  return `${valueText(point.value)} with ${counted(point.count, 'thread')}`;
+}
+
+function valueText(value: ShownFigure): string {
+  return `${value.marks.includes('noisy') ? NOISY_MARK : ''}${statedValue(value)}`;
 }
 
 /** Returns where no line crosses a boundary's name: at its foot, at its top, or else in the widest gap between the lines. */

@@ -1,8 +1,10 @@
 /** A section's sweep over threads, as the curves that a lab's own tables get. */
+
 import type { Figure, LabResult } from '../../results/format/schema.ts';
 import { sharedTraits } from '../../results/text/cell-name.ts';
 import { withDetails } from '../../results/text/row-label.ts';
 import { costBounds, type Series, type SweptRow, sweptValues } from '../../results/values/series.ts';
+import { shownFigure, sourceOf } from '../../results/values/shown-figure.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 import { landmarkOf } from '../../results/values/thread-landmarks.ts';
 import { usableCpus } from '../../results/values/usable-cpus.ts';
@@ -36,7 +38,7 @@ export function sectionCurves(record: LabResult, summary: SectionSummary, curves
       isControl,
       isFitted: fitted.includes(own),
       points: own.rows.map((row) => {
-        const value = values.of(row);
+        const value = shownFigure(values.of(row), sourceOf([row.cell]));
         // The error of a simulation is that of its model, and not that of its trials.
         return { count: row.x, value: row.cell.simulated ? { ...value, low: null, high: null } : value };
       }),

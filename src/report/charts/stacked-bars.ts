@@ -1,5 +1,5 @@
 /** Horizontal bars that each show how a whole is shared out: all of one length, with a figure at the end. */
-import { linearAxis } from './axis.ts';
+import { linearAxis, type Measure } from './axis.ts';
 import { barRows } from './row-chart.ts';
 import type { ChartSpec } from './view.ts';
 
@@ -12,6 +12,8 @@ export interface SharedBar {
   readonly name: string;
   /** Written beside the bar. */
   readonly figure: string;
+  /** The number in `figure`, or `null` if that is empty or repeats a share. */
+  readonly value: (Measure & { readonly value: number }) | null;
   /** Of each part, in the order of the parts, from 0 to 1; together 1. Missing ones are 0. */
   readonly shares: readonly number[];
   /** What each part is in this bar, if it is not the same in all. */
@@ -48,5 +50,6 @@ export function stackedBars(parts: readonly Part[], bars: readonly SharedBar[], 
   const names = bars.map(({ name }) => name);
   const marks = [0, 50, 100].map((value) => ({ value, label: String(value) }));
   const x = { ...linearAxis(100, { title, measure: { quantity: title[0], unit: '%' } }), marks };
-  return barRows({ names, datasets: [...present, totals], x, rowPx: 30 });
+  const furtherValues = bars.flatMap(({ name, value }) => (value ? { row: name, ...value } : []));
+  return { ...barRows({ names, datasets: [...present, totals], x, rowPx: 30 }), furtherValues };
 }

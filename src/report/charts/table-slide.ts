@@ -2,7 +2,7 @@
 import { PAPER } from '../../io/html/page-colours.ts';
 import { barScaleText } from '../../results/values/bar-scale.ts';
 import { barScale, captionWithNotes } from '../../results/values/overview-table.ts';
-import { columnGroups, printedValues, type ShownTable } from '../../results/values/shown-table.ts';
+import { columnGroups, printedValues, type ShownRow, type ShownTable } from '../../results/values/shown-table.ts';
 import { SHADES_TITLE, shadeLabels } from './shades.ts';
 import { type Context, drawSlide } from './slide.ts';
 import {
@@ -92,7 +92,8 @@ function drawTable(context: Context, { table, compared }: TableSlide, top: numbe
   if (bars.length > 0) write(context, barScaleText(barScale(table)), barsLeft, headY, small);
 
   for (const [line, row] of table.rows.entries()) {
-    const { name, detail = '' } = row;
+    const { name } = row;
+    const detail = detailOf(row);
     const y = top + (line + 0.5) * rowPx;
     context.fillStyle = line === 0 ? GREY : RULE;
     context.fillRect(MARGIN_PX, Math.round(y - rowPx / 2), CONTENT_PX, 2);
@@ -107,6 +108,11 @@ function drawTable(context: Context, { table, compared }: TableSlide, top: numbe
       write(context, value, ends[at], y, { ...styleOf(cited.includes(at)), align: 'right' });
     if (bars.length > 0) drawBar(context, bars[line], barsLeft, y, sparePx - 1.5 * GAP_PX - labelPx, sizePx);
   }
+}
+
+/** A slide has no lines for headings, and rows of different groups may have one name. */
+function detailOf({ group, detail }: ShownRow): string {
+  return [group, detail].filter(Boolean).join(', ');
 }
 
 /** The columns are equally wide, and their groups stand above their heads. */
@@ -180,7 +186,11 @@ function drawBar(context: Context, bar: TableBar, x: number, y: number, longestP
   const heightPx = LINE_HEIGHT * sizePx;
   context.fillStyle = bar.isCompared ? ACCENT : GREY;
   context.fillRect(x, y - heightPx / 2, lengthPx, heightPx);
-  write(context, bar.label, x + lengthPx + GAP_PX / 2, y, { sizePx, colour: ACCENT, weight: 600 });
+  write(context, bar.label, x + lengthPx + GAP_PX / 2, y, {
+    sizePx,
+    colour: bar.isCompared ? ACCENT : INK,
+    weight: 600,
+  });
 }
 
 /** Shrinks the text until the bars have their room. Without bars, the columns share the spare width. */
@@ -188,7 +198,7 @@ function fitColumns(context: Context, table: ShownTable, hasBars: boolean, sizeP
   const { heads, rows, barColumn } = table;
   const large = (text: string): number => widthOf(context, text, { sizePx, weight: 600 });
   const small = (text: string): number => SMALL * large(text);
-  const names = rows.map(({ name, detail = '' }) => large(name) + GAP_PX / 2 + small(detail));
+  const names = rows.map((row) => large(row.name) + GAP_PX / 2 + small(detailOf(row)));
   const widths = heads.map(
     (head, at) => GAP_PX + Math.max(small(head), ...rows.map(({ values }) => large(values[at] ?? ''))),
   );

@@ -1,6 +1,9 @@
 /** What a view is: one way to show a section. `views/<name>.ts` default-exports one; the folder is the list. */
+
 import type { LabResult, Section } from '../../results/format/schema.ts';
+import type { Source } from '../../results/values/shown-figure.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
+import type { Measure } from './axis.ts';
 
 /**
  * A Chart.js configuration as plain JSON, so that the page can carry it and the picture writer can draw the same one.
@@ -15,12 +18,25 @@ export interface ChartSpec {
   readonly widthPx?: number;
   readonly data: { readonly labels?: readonly string[]; readonly datasets: readonly Record<string, unknown>[] };
   readonly options: Record<string, unknown>;
-  /** All its values are simulated, which a saved copy says. */
-  readonly isSimulated?: true;
+  /** The values that it writes beside its points, or draws as a line. */
+  readonly furtherValues?: readonly ChartValue[];
   /** It draws the cases' own times per operation, which its caption may have to explain. */
   readonly showsTimes?: true;
   /** Its rows have ranges of samples or reference values, which a table of the cases' times lacks. */
   readonly addsToTimes?: true;
+}
+
+/** A line of a chart's CSV file. */
+export interface ChartValue extends Measure {
+  readonly row: string;
+  readonly column?: string;
+  readonly x?: number;
+  readonly value: number;
+}
+
+/** A chart on a page, which readers can save. A dataset with another `source` than the chart's names its own. */
+export interface SavedChart extends ChartSpec {
+  readonly source: Source;
 }
 
 export interface TextTwin {

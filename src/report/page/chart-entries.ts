@@ -1,7 +1,8 @@
 /** The values behind the points of a chart. Runs in the page. */
+import type { Mark, Source } from '../../results/values/shown-figure.ts';
 import type { Measure } from '../charts/axis.ts';
 import type { Matrix, MatrixCell } from '../charts/prepare-matrix.ts';
-import type { ChartSpec } from '../charts/view.ts';
+import type { SavedChart } from '../charts/view.ts';
 import type { CsvEntry } from './figure-csv.ts';
 
 interface Axis {
@@ -18,12 +19,16 @@ interface Point extends Position {
   readonly text?: string;
   /** Where the point is drawn elsewhere than at its value, as 0 is on a logarithmic axis. */
   readonly actual?: Position;
+  /** The whole name of its row, if the axis shortens that. */
+  readonly row?: string;
+  readonly marks?: readonly Mark[];
 }
 
 interface Dataset {
   readonly label?: string;
   /** Its own name, if its label stands for several datasets. */
   readonly name?: string;
+  readonly source?: Source;
   readonly yAxisID?: string;
   /** Its points mark a value of the horizontal axis, and their height means nothing. */
   readonly xMeasure?: Measure;
@@ -38,17 +43,25 @@ interface Options {
   readonly panel?: string;
 }
 
-type Values = Omit<CsvEntry, 'group' | 'isSimulated'>;
+type Values = Omit<CsvEntry, 'group' | 'source' | 'marks'>;
 
-export function chartEntries(chart: ChartSpec): CsvEntry[] {
-  const { scales, matrix, panel } = chart.options as unknown as Options;
-  const values = (chart.data.datasets as readonly Dataset[]).flatMap((dataset) => {
-    if (matrix) return (dataset.cells ?? []).map((cell) => pairValues(matrix, cell));
-    // A point without a text belongs to a fitted or an ideal line.
-    const points = (dataset.data ?? []).flatMap((point) => (point?.text === undefined ? [] : point));
-    return points.map((point) => pointValues(scales, dataset, { ...point, ...point.actual }));
+export function chartEntries(chart: SavedChart): CsvEntry[] {
+  const { scales, matrix, panel: group } = chart.options as unknown as Options;
+  const drawn = (chart.data.datasets as readonly Dataset[]).flatMap((dataset): CsvEntry[] => {
+    const { source = chart.source, cells = [], data = [] } = dataset;
+    if (matrix) return cells.map((cell) => ({ ...pairValues(matrix, cell), group, source, marks: [] }));
+    return data.filter(isValue).map((point) => {
+      const values = pointValues(scales, dataset, { ...point, ...point.actual });
+      return { ...values, group, source, marks: point.marks ?? [] };
+    });
   });
-  return values.map((own) => ({ ...own, group: panel, isSimulated: chart.isSimulated === true }));
+  const further = (chart.furtherValues ?? []).map((values) => ({ ...values, group, source: chart.source, marks: [] }));
+  return [...drawn, ...further];
+}
+
+/** The other points belong to a fitted or an ideal line. */
+function isValue(point: Point | null): point is Point {
+  return point?.text !== undefined || point?.actual !== undefined;
 }
 
 function pointValues(scales: Options['scales'], dataset: Dataset, point: Point): Values {
@@ -62,7 +75,8 @@ function pointValues(scales: Options['scales'], dataset: Dataset, point: Point):
 }
 
 /** The points of several series stand a little above and below their row. */
-function rowName({ marks }: Axis, { y }: Point): string {
+function rowName({ marks }: Axis, { y, row }: Point): string {
+  if (row !== undefined) return row;
   return typeof y === 'number' ? [marks[Math.round(y)]?.label ?? ''].flat().join(' ') : (y ?? '');
 }
 

@@ -22,7 +22,7 @@ export function drawCurves(id: string, curves: Curves, first?: FirstMention): Dr
   const columns = panelsPerRow(curves);
   const size = { widthPx: Math.floor(PICTURE_WIDTH_PX / columns), heightPx: HEIGHT_PX };
   const charts = panelCharts(curves, size).map((chart, at) =>
-    drawView(`${id}-${at}`, panels[at], { sentence: panelText(panels[at]), chart, table: null }),
+    drawView(`${id}-${at}`, panels[at], { sentence: panelText(panels[at]), chart, table: null }, chart.source),
   );
   const drawn = charts.map(
     (chart) =>

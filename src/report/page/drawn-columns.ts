@@ -1,7 +1,7 @@
 /** A table whose columns show different costs of the same cases, each with its own bars or dots. */
 import { type Content, type Html, html } from '../../io/html/html.ts';
-import type { OverviewTable, TableRow, TableValue } from '../../results/format/schema.ts';
-import { captionWithNotes } from '../../results/values/overview-table.ts';
+import type { OverviewTable, TableValue } from '../../results/format/schema.ts';
+import { captionWithNotes, type LabRow, type LabTable } from '../../results/values/overview-table.ts';
 import type { Compared } from '../charts/table-bars.ts';
 import { dotScale, renderDotAxis, renderDots, renderTrials } from './dots.ts';
 import { folded, scrolling } from './section.ts';
@@ -9,16 +9,16 @@ import { csvAttribute, tableEntries } from './table-csv.ts';
 
 /** The cells that follow a column's values. */
 interface Drawing {
-  cell(row: TableRow, tone: string | undefined): Html;
+  cell(row: LabRow, tone: string | undefined): Html;
   readonly foot: Html;
 }
 
-export function hasDrawnColumns({ columns }: OverviewTable): boolean {
+export function hasDrawnColumns({ columns }: Pick<OverviewTable, 'columns'>): boolean {
   return columns.some(({ view }) => view !== undefined);
 }
 
 /** @param recommended - the name of the row that the lab recommends. */
-export function renderDrawnColumns(table: OverviewTable, recommended: string | undefined, compared: Compared): Html {
+export function renderDrawnColumns(table: LabTable, recommended: string | undefined, compared: Compared): Html {
   const { title, heads, columns, rows } = table;
   const drawings = columns.map((_, column) => drawingOf(table, column));
   const head = heads.map(
@@ -42,7 +42,7 @@ export function renderDrawnColumns(table: OverviewTable, recommended: string | u
 }
 
 /** A fold with the value of each dot, if the table has any. */
-export function renderColumnTrials({ heads, columns, rows }: OverviewTable): Content {
+export function renderColumnTrials({ heads, columns, rows }: LabTable): Content {
   const tables = columns.flatMap(({ view }, column) => {
     const trials = rows.flatMap(({ name, figures }) => {
       const value = figures[column];
@@ -57,7 +57,7 @@ function isCompared(value: TableValue | null, { cells, quantity }: Compared): bo
   return value !== null && value.quantity === quantity && cells.includes(value.cells[0]);
 }
 
-function keyOf({ heads, columns, rows }: OverviewTable, recommended: string | undefined, compared: Compared): Content {
+function keyOf({ heads, columns, rows }: LabTable, recommended: string | undefined, compared: Compared): Content {
   const dotted = heads.filter((_, column) => columns[column].view === 'dots');
   const problems = new Set(rows.flatMap(({ figures }) => figures.flatMap((value) => value?.problem ?? [])));
   const hasFrames = rows.some(({ figures }) => figures.some((value) => isCompared(value, compared)));
@@ -70,7 +70,7 @@ function keyOf({ heads, columns, rows }: OverviewTable, recommended: string | un
   return sentences.filter(Boolean).join(' ');
 }
 
-function drawingOf({ columns, rows }: OverviewTable, column: number): Drawing | undefined {
+function drawingOf({ columns, rows }: LabTable, column: number): Drawing | undefined {
   const { view, trialNs } = columns[column];
   const values = rows.flatMap(({ figures }) => figures[column] ?? []);
   if (view === 'bars') return barsOf(values, column);

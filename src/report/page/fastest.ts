@@ -2,10 +2,10 @@
 import { listed } from '../../io/counted.ts';
 import { percent } from '../../io/quantity.ts';
 import { isControl, isRankable } from '../../results/caveats/ranking-rule.ts';
-import type { LabResult, OverviewTable } from '../../results/format/schema.ts';
+import type { LabResult } from '../../results/format/schema.ts';
 import { entrantOf, type Rank, rankColumn } from '../../results/values/column-ranking.ts';
 import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
-import { withScreenWords } from '../../results/values/overview-table.ts';
+import { type LabTable, shownTable } from '../../results/values/overview-table.ts';
 import { summarize } from '../../results/values/summary.ts';
 import { type Workload, whyUnranked, workloadsOf } from '../../results/values/workloads.ts';
 
@@ -28,7 +28,7 @@ const TIE = `within ${percent(MAX_TIE_RATIO - 1)}`;
 export function fastestText(record: LabResult): string {
   const { tables, ranksByTime } = record.overview;
   if (!ranksByTime || tables.length === 0) return '';
-  const table = withScreenWords(tables[0]);
+  const table = shownTable(record, tables[0]);
   const rankings = table.heads.flatMap((workload, column): Ranking[] => {
     const strategies = table.columns[column].isSpeed ? rankedIn(record, table, column) : [];
     return strategies.length > 1 ? [{ workload, strategies }] : [];
@@ -40,7 +40,7 @@ export function fastestText(record: LabResult): string {
   return inOneWorkload(hasOtherSpeeds ? `In “${workload}”` : 'In this table', strategies);
 }
 
-function rankedIn(record: LabResult, { rows, shaded }: OverviewTable, column: number): Strategy[] {
+function rankedIn(record: LabResult, { rows, shaded }: LabTable, column: number): Strategy[] {
   const summaries = summarize(record);
   const measured = summaries.flatMap((summary) => summary.rows);
   const entrants = rows.flatMap(({ name, cells, values }) => {

@@ -1,5 +1,7 @@
 /** The values behind a figure as CSV. All figures have the same columns. It also runs in the page. */
+
 import { type CsvValue, csvLine } from '../../results/format/csv.ts';
+import type { Mark, Source } from '../../results/values/shown-figure.ts';
 
 export interface CsvEntry {
   /** A table's heading of rows, or a chart's panel. */
@@ -17,20 +19,36 @@ export interface CsvEntry {
   readonly high?: CsvValue;
   /** That of the value and of both ends. */
   readonly unit: string;
-  readonly isSimulated: boolean;
+  readonly source: Source;
+  readonly marks: readonly Mark[];
   /** A point's tooltip. */
   readonly description?: string | undefined;
 }
 
-const HEADS = ['group', 'row', 'column', 'x', 'quantity', 'value', 'low', 'high', 'unit', 'source', 'description'];
+const HEADS = [
+  'group',
+  'row',
+  'column',
+  'x',
+  'quantity',
+  'value',
+  'low',
+  'high',
+  'unit',
+  'source',
+  'description',
+  'marks',
+];
 
 /** The result files' ids of quantities that say little to a reader. */
 const QUANTITY_NAMES: Readonly<Record<string, string>> = { cost: 'time', rate: 'throughput', speed: 'speedup' };
 
 export function figureCsv(entries: readonly CsvEntry[]): string {
-  const lines = entries.map(({ group, row, column, x, quantity, value, low, high, unit, isSimulated, description }) => {
-    const source = isSimulated ? 'simulated' : 'measured';
-    return [group, row, column, x, QUANTITY_NAMES[quantity] ?? quantity, value, low, high, unit, source, description];
-  });
+  const lines = entries.map(
+    ({ group, row, column, x, quantity, value, low, high, unit, source, description, marks }) => {
+      const name = QUANTITY_NAMES[quantity] ?? quantity;
+      return [group, row, column, x, name, value, low, high, unit, source, description, marks.join('; ')];
+    },
+  );
   return [HEADS, ...lines].map(csvLine).join('');
 }

@@ -3,6 +3,7 @@
 import { type Content, html } from '../../io/html/html.ts';
 import type { Finding, LabResult } from '../../results/format/schema.ts';
 import { findingInterval } from '../../results/text/interval-scope.ts';
+import { renderCode } from './code.ts';
 import type { FirstMention } from './first-mention.ts';
 import type { Part } from './frame.ts';
 import { splitLead } from './lead.ts';
@@ -43,8 +44,5 @@ function explanation(finding: Finding, remarks: readonly string[], record: LabRe
 
 function renderAdvice({ note, code }: Finding, first: FirstMention): Content {
   const paragraphs = note?.split('\n').map((text) => first.unsaid(text)) ?? [];
-  return [
-    paragraphs.filter(Boolean).map((text) => html`<p>${text}</p>`),
-    code !== undefined && html`<pre><code>${code}</code></pre>`,
-  ];
+  return [paragraphs.filter(Boolean).map((text) => html`<p>${text}</p>`), code !== undefined && renderCode(code)];
 }

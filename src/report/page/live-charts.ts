@@ -30,17 +30,23 @@ export function drawMissing(): void {
     if (!figure || !canvas?.parentElement || charts.has(id) || figure.closest('details:not([open])')) continue;
     figure.classList.add('live');
     // A matrix stays about square where the page is narrow.
-    const heightPx = Math.min(spec.heightPx, roomPx(figure));
+    const maxHeightPx = hasPanels(spec) ? Number.POSITIVE_INFINITY : roomPx(figure);
+    const heightPx = Math.min(spec.heightPx, maxHeightPx);
     canvas.parentElement.style.height = spec.options.matrix ? `min(${heightPx}px, 115vw)` : `${heightPx}px`;
     const chart = new Chart(canvas, prepareChart(spec, colourOf) as never);
     charts.set(id, chart);
     const furtherLines = (chart.legend?.height ?? 0) - LEGEND_LINE_PX;
     if (furtherLines > 0 && !spec.options.matrix) {
-      canvas.parentElement.style.height = `${Math.min(heightPx + furtherLines, roomPx(figure))}px`;
+      canvas.parentElement.style.height = `${Math.min(heightPx + furtherLines, maxHeightPx)}px`;
       chart.resize();
     }
     reachByKeyboard(canvas);
   }
+}
+
+/** Panels above each other need their whole height for the titles of their axes. */
+function hasPanels({ options }: Spec): boolean {
+  return Object.keys(options.scales ?? {}).length > 2;
 }
 
 /** The main chart and the recommendation end on the first screen, unless the page is so narrow that its labels wrap. */

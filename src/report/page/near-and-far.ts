@@ -1,11 +1,14 @@
 /** The speeds at both distances between the CPUs, with a dot for each trial. */
+
 import { type Content, html } from '../../io/html/html.ts';
 import { shortDuration, shortTimes } from '../../io/quantity.ts';
 import type { DistanceEffect, DistanceEffects, OverviewTable } from '../../results/format/schema.ts';
 import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
+import type { Mark } from '../../results/values/shown-figure.ts';
 import { dotScale, renderDotAxis, renderDots, renderTrials } from './dots.ts';
+import type { CsvEntry } from './figure-csv.ts';
 import { folded, scrolling } from './section.ts';
-import { csvAttribute } from './table-csv.ts';
+import { csvAttribute, trialEntries } from './table-csv.ts';
 
 /** A distance effect is about a time, a speedup or else a rate, and stores only its unit. */
 const QUANTITIES: Readonly<Record<string, string>> = { ns: 'time', x: 'speedup' };
@@ -24,23 +27,29 @@ export function renderNearAndFar(
   if (values.length === 0) return false;
   const [near, far] = roundTripsNs.map((ns) => shortDuration(ns));
   const workloads = [...Map.groupBy(values, ({ workload }) => workload).values()];
-  const isUnclear = ({ slowdown, isClear }: DistanceEffect): boolean => isLarge(slowdown) && !isClear;
   const key = html`<figcaption>${table.caption} Each dot is one trial: blue when near, and orange when far. ${values.some(isUnclear) && 'A question mark means that the trials scatter too much to be sure.'}</figcaption>`;
-  const entries = values.flatMap(({ workload, name, unit, ...distances }) =>
-    (['near', 'far'] as const).map((column) => ({
-      group: workload,
-      row: name,
-      column,
-      quantity: QUANTITIES[unit] ?? 'throughput',
-      value: distances[column].estimate,
-      unit,
-      isSimulated: false,
-    })),
-  );
   return html`<p><b>${sentence}</b> ${cause}</p>
 <p>The hypervisor moved the CPUs during this run. A core-to-core round trip took ${near} when they were near, and ${far} when they were far apart.</p>
-<figure class="screen drawn near-and-far"${csvAttribute(entries)}><p class="caption"><b>${table.title}</b></p>${workloads.map(renderWorkload)}${key}</figure>
+<figure class="screen drawn near-and-far"${csvAttribute(values.flatMap(entriesOf))}><p class="caption"><b>${table.title}</b></p>${workloads.map(renderWorkload)}${key}</figure>
 <div class="folds inline">${folded('The trials as numbers', workloads.map(renderWorkloadTrials))}</div>`;
+}
+
+/** Only a real machine's CPUs can be moved. */
+function entriesOf(effect: DistanceEffect): CsvEntry[] {
+  const { workload, name, unit, slowdown } = effect;
+  const common = { group: workload, row: name, source: 'measured', marks: [] } as const;
+  const speeds = (['near', 'far'] as const).flatMap((column) => {
+    const { estimate, trials } = effect[column];
+    const own = { ...common, column, quantity: QUANTITIES[unit] ?? 'throughput', unit };
+    return [{ ...own, value: estimate }, ...trialEntries(own, trials)];
+  });
+  if (slowdown === undefined) return speeds;
+  const marks: Mark[] = isUnclear(effect) ? ['undecided'] : [];
+  return [...speeds, { ...common, column: 'when far', quantity: 'slowdown', unit: 'x', value: slowdown, marks }];
+}
+
+function isUnclear({ slowdown, isClear }: DistanceEffect): boolean {
+  return isLarge(slowdown) && !isClear;
 }
 
 function renderWorkloadTrials(effects: readonly DistanceEffect[]): Content {

@@ -1,6 +1,6 @@
 /** Gives each figure of a page buttons that save it: a chart as PNG and CSV, a table as CSV, and a diagram as SVG. Runs in the page. */
 import { BYTE_ORDER_MARK } from '../../results/format/csv.ts';
-import type { ChartSpec } from '../charts/view.ts';
+import type { SavedChart } from '../charts/view.ts';
 import { chartEntries } from './chart-entries.ts';
 import { figureCsv } from './figure-csv.ts';
 import { type Caption, chartsPicture, diagramPicture } from './saved-pictures.ts';
@@ -11,19 +11,30 @@ const FIGURES = 'figure:is(:has(canvas), [data-csv], .traffic > *):not(figure *)
 type Files = Readonly<Record<string, () => Blob | Promise<Blob>>>;
 
 /** @param specs - the page's charts, by the id of their figure. */
-export function addSaveButtons(specs: Readonly<Record<string, ChartSpec>>): void {
+export function addSaveButtons(specs: Readonly<Record<string, SavedChart>>): void {
+  const names = new Set<string>();
   for (const figure of document.querySelectorAll<HTMLElement>(FIGURES)) {
     const charts = [figure, ...figure.querySelectorAll('figure')].flatMap(({ id }) => specs[id] ?? []);
     const buttons = Object.assign(document.createElement('span'), { className: 'save' });
     const files = Object.entries(filesOf(figure, charts));
-    buttons.append(...files.map(([extension, content]) => saveButton(figure, extension, content)));
+    const stem = unusedStem(titleOf(figure), names);
+    buttons.append(...files.map(([extension, content]) => saveButton(figure, stem, extension, content)));
     const captionEnd = figure.querySelector(':scope > figcaption:last-child, :scope > figcaption > p:last-child');
     (captionEnd ?? figure).append(' ', buttons);
   }
 }
 
+/** Returns a file name without its extension, and adds it to `taken`. Some file systems ignore case. */
+function unusedStem(title: string, taken: Set<string>): string {
+  const words = (title.match(/[\p{L}\p{N}]+/gu) ?? ['chart']).join('-');
+  let stem = words;
+  for (let number = 2; taken.has(stem.toLowerCase()); number++) stem = `${words}-${number}`;
+  taken.add(stem.toLowerCase());
+  return stem;
+}
+
 /** Returns the content of each file by its extension. */
-function filesOf(figure: HTMLElement, charts: readonly ChartSpec[]): Files {
+function filesOf(figure: HTMLElement, charts: readonly SavedChart[]): Files {
   const { csv } = figure.dataset;
   if (csv !== undefined) return { csv: () => csvFile(csv) };
   const diagram = figure.querySelector('svg');
@@ -38,7 +49,7 @@ function filesOf(figure: HTMLElement, charts: readonly ChartSpec[]): Files {
     const caption = captionOf(figure, notes, true);
     return { svg: () => diagramPicture(diagram, caption, legends) };
   }
-  const isSimulated = charts.every((chart) => chart.isSimulated);
+  const isSimulated = charts.every(({ source }) => source === 'simulated');
   const shownNotes = [...figure.querySelectorAll(':scope > figcaption')].map(textOf);
   const caption = captionOf(figure, [figure.dataset.caption ?? shownNotes].flat(), isSimulated);
   return {
@@ -63,14 +74,13 @@ function textOf(element: Element): string {
   return element.textContent?.trim() ?? '';
 }
 
-function saveButton(figure: HTMLElement, extension: string, content: Files[string]): HTMLButtonElement {
+function saveButton(figure: HTMLElement, stem: string, extension: string, content: Files[string]): HTMLButtonElement {
   const button = document.createElement('button');
   button.textContent = `Save ${extension.toUpperCase()}`;
   button.ariaLabel = `${button.textContent}: ${titleOf(figure)}`;
   button.addEventListener('click', async () => {
-    const words = titleOf(figure).match(/[\p{L}\p{N}]+/gu) ?? ['chart'];
     const href = URL.createObjectURL(await content());
-    Object.assign(document.createElement('a'), { href, download: `${words.join('-')}.${extension}` }).click();
+    Object.assign(document.createElement('a'), { href, download: `${stem}.${extension}` }).click();
     URL.revokeObjectURL(href);
   });
   return button;

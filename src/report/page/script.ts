@@ -2,6 +2,7 @@
  * Runs in the page, after Chart.js and its plugins. Draws the charts, and opens all tables for print. The page receives
  * this file's text and that of those it imports.
  */
+import { addCopyButtons } from './copy-code.ts';
 import { followScroll } from './follow-scroll.ts';
 import { drawMissing, showCharts } from './live-charts.ts';
 import { addSaveButtons } from './save-figures.ts';
@@ -9,6 +10,7 @@ import { markWideTables } from './scroll-hints.ts';
 
 const charts = JSON.parse(document.getElementById('charts')?.textContent ?? '{}');
 addSaveButtons(charts);
+addCopyButtons();
 showCharts(charts);
 followScroll();
 markWideTables();
@@ -16,8 +18,8 @@ markWideTables();
 // Not every browser opens the fold that holds the target of a link.
 document.addEventListener('click', ({ target }) => {
   const link = (target as Element).closest<HTMLAnchorElement>('a[href^="#"]');
-  const fold = link && document.getElementById(link.hash.slice(1))?.closest('details');
-  if (fold) fold.open = true;
+  const linked = link && document.getElementById(link.hash.slice(1));
+  for (const fold of document.querySelectorAll('details')) if (fold.contains(linked)) fold.open = true;
 });
 
 addEventListener('beforeprint', () => {

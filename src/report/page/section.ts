@@ -2,6 +2,7 @@
 
 import { type Content, type Html, html, jsonScript } from '../../io/html/html.ts';
 import { lruCache } from '../../io/lru-cache.ts';
+import type { Source } from '../../results/values/shown-figure.ts';
 import { hasPictures, PICTURE_WIDTH_PX, renderPicture } from '../charts/picture.ts';
 import type { ChartSpec, TextTwin, View, ViewResult } from '../charts/view.ts';
 
@@ -9,6 +10,7 @@ import type { ChartSpec, TextTwin, View, ViewResult } from '../charts/view.ts';
 export interface Shown extends Pick<View, 'title' | 'isDiagnostic' | 'isSupporting'> {
   readonly id: string;
   readonly result: ViewResult;
+  readonly source: Source;
   readonly image: string | null;
 }
 
@@ -23,6 +25,7 @@ export function drawView(
   id: string,
   view: Pick<View, 'title' | 'isDiagnostic' | 'isSupporting'>,
   result: ViewResult,
+  source: Source,
 ): Shown {
   const picture = result.chart === null || !hasPictures() ? null : pictureOf(result.chart);
   const { title, isDiagnostic = false, isSupporting = false } = view;
@@ -32,13 +35,16 @@ export function drawView(
     isDiagnostic,
     isSupporting,
     result,
+    source,
     image: picture === null ? null : `data:image/webp;base64,${picture}`,
   };
 }
 
 /** What the page's scripts draw. */
 export function chartData(shown: readonly Shown[]): Html {
-  const charts = shown.flatMap(({ id, result }) => (result.chart === null ? [] : [[id, result.chart]]));
+  const charts = shown.flatMap(({ id, result: { chart }, source }) =>
+    chart === null ? [] : [[id, { ...chart, source }]],
+  );
   return jsonScript('charts', Object.fromEntries(charts));
 }
 
@@ -66,9 +72,10 @@ ${renderFigure(shown)}
 ${result.table !== null && folded('The chart as a table', renderTwin(`${section}, ${title}`, result.table))}`;
 }
 
-export function renderFigure({ id, result: { sentence, chart, chartNote }, image }: Shown): Content {
+/** @param title - that of its saved files, if the heading above it does not say what it shows. */
+export function renderFigure({ id, result: { sentence, chart, chartNote }, image }: Shown, title?: string): Content {
   if (chart === null) return null;
-  return html`<figure id="${id}">
+  return html`<figure id="${id}"${title !== undefined && html` data-title="${title}"`}>
 <div class="canvas"><canvas role="img" aria-label="${sentence}"></canvas></div>
 ${image !== null && html`<img src="${image}" alt="${sentence}" width="${chart.widthPx ?? PICTURE_WIDTH_PX}" height="${chart.heightPx}">`}
 ${chartNote !== undefined && html`<figcaption class="note">${chartNote}</figcaption>`}</figure>`;

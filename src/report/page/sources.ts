@@ -1,28 +1,38 @@
 /** Where a table leads: the files that it measured, the command that repeats it, and how to measure an edited copy of a row. */
 
 import { localPackagePath } from '../../io/command-line.ts';
-import { type Content, html } from '../../io/html/html.ts';
+import { type Content, type Html, html } from '../../io/html/html.ts';
 import { IS_BUILT } from '../../io/paths.mjs';
 import { shellWord } from '../../io/shell-word.ts';
 import { isFunctionLab } from '../../results/format/function-lab.ts';
-import type { Cell, LabResult, OverviewTable, Subject } from '../../results/format/schema.ts';
+import type { Cell, LabResult, OverviewTable, Subject, TableRow } from '../../results/format/schema.ts';
 import { changedCommand, type FlagChanges } from '../../results/format/stored-command.ts';
 import { DOUBLING_SECTION } from '../../results/format/suite-result.ts';
 import { screenFindings } from '../../results/text/finding-text.ts';
 import { SCENARIO_LAB } from '../../results/values/function-views.ts';
+import { renderCode } from './code.ts';
 import type { FirstMention } from './first-mention.ts';
 import { sourceLink } from './links.ts';
 import { folded } from './section.ts';
 
-/** The fold below a table of the lab's one screen. */
-export function renderTableSources(record: LabResult, table: OverviewTable, first: FirstMention): Content {
+type SourcedTable = Pick<OverviewTable, 'sections' | 'barColumn'> & {
+  readonly rows: readonly Pick<TableRow, 'cells'>[];
+};
+
+/** The fold below a table of the lab's one screen. @param trials - those of the sections that the table stands for. */
+export function renderTableSources(
+  record: LabResult,
+  table: SourcedTable,
+  first: FirstMention,
+  trials: readonly Html[],
+): Content {
   const cells = casesOf(
     record,
     table.rows.flatMap((row) => row.cells),
   );
   const sections = table.sections ?? sectionsWith(record, cells);
-  const content = [renderSources(record, cells, sections, first), renderCopySteps(record, table, sections)];
-  return folded('Source code, and how to repeat or change it', content);
+  const content = [renderSources(record, cells, sections, first), renderCopySteps(record, table, sections), trials];
+  return folded(`${trials.length > 0 ? 'Trials, source' : 'Source'} code, and how to repeat or change it`, content);
 }
 
 /** @param sections - the ids of those that measured the cases. */
@@ -65,16 +75,16 @@ function declaredSection({ sections, request }: LabResult, id: string): string {
   return request?.workload?.sections.find((declared) => whole === `${declared}-custom`) ?? whole;
 }
 
-function renderCopySteps(record: LabResult, table: OverviewTable, sections: readonly string[]): Content {
+function renderCopySteps(record: LabResult, table: SourcedTable, sections: readonly string[]): Content {
   const steps = copySteps(record, table, sections);
   return (
     steps.length > 0 &&
-    html`<p class="note">To measure a changed copy beside its original:</p><pre><code>${steps.join('\n')}</code></pre>`
+    html`<p class="note">To measure a changed copy beside its original:</p>${renderCode(steps.join('\n'))}`
   );
 }
 
 /** Returns the lines for a shell. The example is a row that a finding is about, or else the first that can be copied. */
-export function copySteps(record: LabResult, table: OverviewTable, sections: readonly string[]): string[] {
+export function copySteps(record: LabResult, table: SourcedTable, sections: readonly string[]): string[] {
   // A lab of the user's own modules takes no --also.
   if (record.subjects.some(({ facts }) => facts.peer === 'adapter')) return [];
   const shown = table.rows.map(({ cells }) => cells[table.barColumn]);

@@ -1,7 +1,7 @@
 /** The numbers of a table as CSV, which its figure carries for the button that saves them. */
 
 import { type Content, html } from '../../io/html/html.ts';
-import type { Figure } from '../../results/format/schema.ts';
+import type { ShownFigure } from '../../results/values/shown-figure.ts';
 import type { ShownTable } from '../../results/values/shown-table.ts';
 import { type CsvEntry, figureCsv } from './figure-csv.ts';
 
@@ -14,29 +14,23 @@ export function tableEntries({ heads, columns, rows }: ShownTable): CsvEntry[] {
   return rows.flatMap(({ name, group, figures }) =>
     figures.flatMap((figure, at) => {
       if (!figure) return [];
-      const { threads, isSimulated = false } = columns[at];
-      const { quantity, unit } = figure;
-      return {
-        group,
-        row: name,
-        column: heads[at],
-        x: threads,
-        quantity,
-        ...valueWithRange(figure),
-        unit,
-        isSimulated,
-      };
+      const { quantity, unit, source, marks, trials = [] } = figure;
+      const common = { group, row: name, quantity, unit, source };
+      const column = heads[at];
+      return [
+        { ...common, column, x: columns[at].threads, ...valueWithRange(figure), marks },
+        ...trialEntries({ ...common, column }, trials),
+      ];
     }),
   );
 }
 
-function valueWithRange({
-  estimate,
-  low,
-  high,
-  isLowerBound,
-  isUpperBound,
-}: Figure): Pick<CsvEntry, 'value' | 'low' | 'high'> {
-  if (isUpperBound) return { value: null, high: estimate };
-  return isLowerBound ? { value: null, low: estimate } : { value: estimate, low, high };
+/** Returns a line for each dot beside a value, with the trial's number in `x`. */
+export function trialEntries(of: Omit<CsvEntry, 'value' | 'marks'>, trials: readonly number[]): CsvEntry[] {
+  return trials.map((value, at) => ({ ...of, column: `${of.column}, trial`, x: at + 1, value, marks: [] }));
+}
+
+function valueWithRange({ estimate, low, high, marks }: ShownFigure): Pick<CsvEntry, 'value' | 'low' | 'high'> {
+  if (marks.includes('upper bound')) return { value: null, high: estimate };
+  return marks.includes('lower bound') ? { value: null, low: estimate } : { value: estimate, low, high };
 }

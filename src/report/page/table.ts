@@ -123,7 +123,7 @@ function lengthOf(share: number): string {
 function renderBar({ share, isCompared, label }: TableBar): Html {
   const end = lengthOf(share);
   const emphasis = isCompared && html` class="compared"`;
-  const text = label !== '' && html`<text x="${end}" dx="6" y="85%">${label}</text>`;
+  const text = label !== '' && html`<text x="${end}" dx="6" y="85%"${emphasis}>${label}</text>`;
   return html`<td class="bar"><svg aria-hidden="true"><rect width="${end}" height="100%" rx="2"${emphasis}/>${text}</svg></td>`;
 }
 

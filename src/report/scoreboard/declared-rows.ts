@@ -1,7 +1,8 @@
 /** A lab's own table of strategies by workloads as the rows of a shaded table, with the lab's names and order. */
 
 import { noisyNote } from '../../results/caveats/noisy-value.ts';
-import type { LabResult, OverviewTable } from '../../results/format/schema.ts';
+import type { LabResult } from '../../results/format/schema.ts';
+import type { LabTable } from '../../results/values/overview-table.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 import { type Workload, type WorkloadCase, workloadOf } from '../../results/values/workloads.ts';
 import { type ColumnValue, marked, type Score, scoresOf, valueScores } from './scores.ts';
@@ -14,7 +15,7 @@ import type { WorkloadRow } from './shaded-table.ts';
  */
 export function declaredRows(
   record: LabResult,
-  table: OverviewTable,
+  table: LabTable,
   summaries: readonly SectionSummary[],
   workloads: readonly Workload[],
 ): WorkloadRow[] | undefined {
@@ -41,7 +42,7 @@ export function declaredRows(
 }
 
 /** A shaded table has its own note on noisy values. */
-export function declaredNotes(record: LabResult, { caption, notes }: OverviewTable): string[] {
+export function declaredNotes(record: LabResult, { caption, notes }: LabTable): string[] {
   return [caption ?? [], notes].flat().filter((note) => note !== noisyNote(record));
 }
 
@@ -50,13 +51,7 @@ function speedScores(record: LabResult, workload: Workload, values: readonly Col
   return scoresOf(record, workload).map((score) => {
     const own = values.find(({ row }) => row.cell.id === score.row.cell.id);
     if (own === undefined) return score;
-    const named = { ...score, strategy: own.strategy };
-    if (score.shade === null) return named;
-    return {
-      ...named,
-      value: own.value,
-      isNoisy: own.value?.isNoisy === true,
-      text: marked(own.text, score.isUndecided),
-    };
+    const text = score.standing === 'unranked' ? `(${own.text})` : marked(own.text, score.isUndecided);
+    return { ...score, strategy: own.strategy, value: own.value, text };
   });
 }

@@ -7,6 +7,7 @@ import { noisyNote } from '../../results/caveats/noisy-value.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { timeText } from '../../results/text/caption.ts';
 import { subjectName } from '../../results/text/subject-name.ts';
+import { type ShownFigure, withMark } from '../../results/values/shown-figure.ts';
 import {
   type RowName,
   type ShownRow,
@@ -60,16 +61,22 @@ export function shadedTable<Row extends ScoredRow>(
 }
 
 function shadedValue(score: Score): ShownValue {
-  const { row, text, shade, standing, value } = score;
+  const { row, text, shade, standing } = score;
   const tone = standing === 'unranked' || standing === 'invalid' ? 'quiet' : undefined;
   return {
     text,
-    figure: value ?? undefined,
+    figure: markedFigure(score),
     tone,
     shade: shade ?? undefined,
     tooltip: tooltipOf(score),
     section: row.section.id,
   };
+}
+
+function markedFigure({ value, standing, isUndecided }: Score): ShownFigure | undefined {
+  if (!value) return undefined;
+  if (isUndecided) return withMark(value, 'undecided');
+  return standing === 'unranked' ? withMark(value, 'unranked') : value;
 }
 
 function tooltipOf({ row, standing, ratio, isMinRatio, text, isOtherQuantity }: Score): string {
@@ -88,7 +95,7 @@ function markNotes(record: LabResult, scores: readonly Score[]): string[] {
     ? 'is within the simulation’s error of the fastest'
     : 'is not clearly slower than the fastest';
   const notes = [
-    scores.some(({ isNoisy }) => isNoisy) && noisyNote(record),
+    scores.some(({ value }) => value?.marks.includes('noisy')) && noisyNote(record),
     scores.some(({ isUndecided }) => isUndecided) && `${UNDECIDED_MARK}\u00a0marks a value that ${doubt}.`,
     unranked.length > 0 && `A value in parentheses is not ranked, because ${listed([...new Set(unranked)])}.`,
   ];

@@ -1,7 +1,7 @@
 /** The tables of a lab's default screen. Below each stand the meanings of its marks, and at most two lines of notes. */
 
 import { wrapWidth } from '../../io/text-width.ts';
-import { barScale, captionWithNotes, withColumns, withScreenWords } from '../../results/values/overview-table.ts';
+import { barScale, captionWithNotes, withColumns } from '../../results/values/overview-table.ts';
 import { hasMissingValues, MISSING_NOTE, type ShownTable } from '../../results/values/shown-table.ts';
 import { hasBars } from './overview-table.ts';
 
@@ -30,14 +30,13 @@ export function screenTables(tables: readonly ShownTable[], columns = Number.POS
     // Files before `lab-result` 1.14 have only the report's texts.
     if (table.onScreen === undefined) return { table, notes: [captionWithNotes(table)] };
     const isNew = (note: string): boolean => !stated.has(note);
-    const worded = withScreenWords(table);
-    const showsBars = hasBars(worded, columns);
+    const showsBars = hasBars(table, columns);
     const { marks = [], notes: ownNotes, barsNote } = table.onScreen;
     const key = [...marks, ...layoutNotes(table, showsBars)];
     const further = showsBars && barsNote ? [...ownNotes, barsNote] : ownNotes;
     const notes = withFittingNotes(key.filter(isNew), further.filter(isNew));
     for (const note of notes) stated.add(note);
-    return { table: worded, notes };
+    return { table, notes };
   });
 }
 

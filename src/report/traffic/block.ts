@@ -2,7 +2,7 @@
 import { type Html, html } from '../../io/html/html.ts';
 import type { LabResult, TrafficDiagram } from '../../results/format/schema.ts';
 import { colourClass, DIAGRAM_SHEET, diagramHeightPx, drawDiagram, lineNames } from './diagram.ts';
-import { countsText, legend, operationName, scaleText, textAlternative } from './wording.ts';
+import { countsText, legend, missNotice, operationName, scaleText, textAlternative } from './wording.ts';
 
 export const TRAFFIC_SHEETS = [DIAGRAM_SHEET, new URL('block.css', import.meta.url)];
 
@@ -27,9 +27,10 @@ function renderFigure(record: LabResult, diagram: TrafficDiagram, all: readonly 
     (line) => html`<span><b class="${colourClass(lineNames(all).indexOf(line))}">→</b> ${line}</span> `,
   );
   const counts = countsText(record, diagram);
+  const notice = missNotice(record, diagram);
   return html`<figure data-title="Cache-line transfers of ${diagram.name}, simulated">
 <figcaption><p class="entries"><b>${diagram.name}</b> ${counts && html`<span>${counts}</span>`} ${lines}</p>
-<p>${diagram.caption}</p></figcaption>
+${notice && html`<p class="notice">${notice}</p>`}<p>${diagram.caption}</p></figcaption>
 <svg height="${diagramHeightPx(diagram)}" role="img" aria-label="${textAlternative(diagram, operation)}">${drawDiagram(diagram, all)}</svg>
 </figure>\n`;
 }

@@ -1,9 +1,9 @@
 /** What the page and the standalone pictures say beside the diagrams. */
 import { counted, listed } from '../../io/counted.ts';
-import { percent, shortDuration, singular, twoDigits } from '../../io/quantity.ts';
+import { percent, shortDuration, shortTimes, singular, twoDigits } from '../../io/quantity.ts';
 import type { LabResult, TrafficDiagram } from '../../results/format/schema.ts';
 import { operationsText } from '../../results/text/caption.ts';
-import { resemblesRun } from '../../results/values/simulated-counts.ts';
+import { resemblesRun, timeOverRun } from '../../results/values/simulated-counts.ts';
 
 export interface LegendEntry {
   readonly symbol: string;
@@ -66,6 +66,14 @@ export function countsText(record: LabResult, diagram: TrafficDiagram): string |
   const { transfers, atomicWrites } = diagram;
   const operation = operationName(record, diagram);
   return `${twoDigits(transfers)} transfers and ${twoDigits(atomicWrites)} atomic writes per ${operation}`;
+}
+
+/** Says that a ring's diagram may mislead, if its simulation did not take about as long as the run's case. */
+export function missNotice(record: LabResult, diagram: TrafficDiagram): string | undefined {
+  const ratio = timeOverRun(diagram, record);
+  if (kindOf(record, diagram) !== 'ring' || ratio === undefined || resemblesRun(diagram, record)) return undefined;
+  const speed = ratio > 1 ? `${shortTimes(ratio)} as slow` : `${shortTimes(1 / ratio)} as fast`;
+  return `The model is off for this ring, which is ${speed} here as in the run. The diagram may not show what happened there.`;
 }
 
 function hasNodes({ lanes }: TrafficDiagram): boolean {

@@ -113,7 +113,12 @@ function sentence(entries: readonly Entry[]): string {
 function chart(entries: readonly Entry[], notes: readonly string[]): ChartSpec {
   const labels = labelsOf(entries);
   const parts = PARTS.map(({ colour }, part) => ({ label: labels[part], colour }));
-  const bars = entries.map(({ name, time }) => ({ name, figure: duration(time.totalNs), shares: sharesOf(time) }));
+  const bars = entries.map(({ name, time }) => ({
+    name,
+    figure: duration(time.totalNs),
+    value: { quantity: 'thread time', unit: 'ns', value: time.totalNs },
+    shares: sharesOf(time),
+  }));
   const figures = `right: per ${operationName(entries[0].cell.metric)}`;
   return stackedBars(parts, bars, ['% of thread time', figures, ...notes]);
 }

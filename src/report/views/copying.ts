@@ -1,8 +1,10 @@
 /** How the work on an item divides into computing, and the copying that the section's control measures. */
+
 import { duration, percent } from '../../io/quantity.ts';
 import { seriesColour } from '../../results/text/series-style.ts';
 import { copyShare } from '../../results/values/copy-share.ts';
 import { isPositive } from '../../results/values/series.ts';
+import { TIME } from '../charts/axis.ts';
 import { stackedBars } from '../charts/stacked-bars.ts';
 import { noChart, type View } from '../charts/view.ts';
 
@@ -19,7 +21,8 @@ export default {
     if (!isPositive(computeNs) || !isPositive(copyNs)) return noChart('copying or computing has no result');
     const share = copyShare(copyNs, computeNs);
     const shares = [1 - share, share];
-    const bar = { name: 'an item', figure: duration(computeNs + copyNs), shares };
+    const totalNs = computeNs + copyNs;
+    const bar = { name: 'an item', figure: duration(totalNs), value: { ...TIME, value: totalNs }, shares };
     return {
       sentence: `Computing takes ${percent(1 - share)} of the work on an item.`,
       chart: stackedBars(PARTS, [bar], ['% of the work']),

@@ -40,6 +40,8 @@ const MIN_LONG_TERM_OPERATIONS = 1000;
 const MAX_NAMED_CASES = 3;
 const TOO_SHORT = 'the trials were too short to show fairness';
 
+const JAIN = { quantity: 'Jain’s index', unit: 'share' };
+
 export default {
   name: 'fairness',
   title: 'Fairness',
@@ -133,7 +135,12 @@ function shortTermCaveat(rows: readonly SummaryRow[], summary: SectionSummary): 
 
 function stacks(contests: readonly Contest[], most: number, notes: readonly string[]): ChartSpec {
   const parts = Array.from({ length: most }, (_, rank) => ({ label: rankName(rank), colour: seriesColour(rank) }));
-  const bars = contests.map(({ name, shares, jain }) => ({ name, shares, figure: jain.toFixed(3) }));
+  const bars = contests.map(({ name, shares, jain }) => ({
+    name,
+    shares,
+    figure: jain.toFixed(3),
+    value: { ...JAIN, value: jain },
+  }));
   return stackedBars(parts, bars, ['% of the operations', 'right: Jain’s index', ...notes]);
 }
 
@@ -150,7 +157,7 @@ function ranges(contests: readonly Contest[], notes: readonly string[]): ChartSp
     return { x: middle, y, xMin: least, xMax: most, figure: jain.toFixed(3), text };
   });
   const colour = seriesColour(0);
-  return dotRows({
+  const chart = dotRows({
     names: contests.map(({ name }) => name),
     datasets: [{ label: 'threads', data, backgroundColor: colour, borderColor: colour }],
     x: linearAxis(Math.max(...data.map(({ xMax }) => xMax)), {
@@ -159,6 +166,7 @@ function ranges(contests: readonly Contest[], notes: readonly string[]): ChartSp
     }),
     annotations: { even: verticalLine(1) },
   });
+  return { ...chart, furtherValues: contests.map(({ name, jain }) => ({ row: name, ...JAIN, value: jain })) };
 }
 
 function table(contests: readonly Contest[]): TextTwin {

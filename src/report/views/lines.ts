@@ -42,6 +42,7 @@ function barOf({ name, lines, ns }: LineWaits) {
   return {
     name,
     figure: duration(ns),
+    value: { quantity: 'waiting time', unit: 'ns', value: ns },
     shares: shown.map((line) => line.ns / ns),
     names: shown.map((line) => line.name),
   };

@@ -19,7 +19,7 @@ import { lineStyle, MIN_CURVE_POINTS } from '../../results/values/series.ts';
 import { costAxis, logAxis, sweptPosition } from '../charts/axis.ts';
 import { band, chartOptions, horizontalLine, verticalLine } from '../charts/options.ts';
 import { dotRows } from '../charts/row-chart.ts';
-import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';
+import { type ChartSpec, type ChartValue, noChart, type TextTwin, type View } from '../charts/view.ts';
 
 type Json = Record<string, unknown>;
 
@@ -33,7 +33,7 @@ interface Panel {
 
 const P50: Panel = { scale: 'y', title: 'p50', value: ({ p50Ns }) => p50Ns, text: duration };
 const P99: Panel = { scale: 'yTail', title: 'p99', value: ({ p99Ns }) => p99Ns, text: duration };
-const CPU: Panel = { scale: 'yCpu', title: 'CPU use', value: ({ cpuShare }) => cpuShare, text: percent };
+const CPU: Panel = { scale: 'yCpu', title: 'consumer’s CPU', value: ({ cpuShare }) => cpuShare, text: percent };
 
 /** All series run in JavaScript, so the shape is free to tell them apart. */
 const SHAPES = ['circle', 'triangle', 'rect', 'rectRot', 'rectRounded'];
@@ -105,7 +105,17 @@ function curves(points: readonly LoadPoint[], xs: readonly number[], section: Se
     [P99.scale]: stacked(latencyAxis(points, P99, floorNs), 3),
     [P50.scale]: stacked(latencyAxis(points, P50), 3),
   };
-  return { type: 'scatter', heightPx: 640, data: { datasets }, options: { scales, plugins } };
+  return {
+    type: 'scatter',
+    heightPx: 640,
+    data: { datasets },
+    options: { scales, plugins },
+    furtherValues: jitterValue(floorNs),
+  };
+}
+
+function jitterValue(floorNs: number | null): ChartValue[] {
+  return floorNs === null ? [] : [{ row: 'the machine’s jitter', quantity: 'p99 latency', unit: 'ns', value: floorNs }];
 }
 
 /** Each point has its algorithm's colour. A p99 that the machine has decided is hollow. */
@@ -149,19 +159,23 @@ function rows(points: readonly LoadPoint[], section: Section): ChartSpec {
     data: points.flatMap((point, y) => {
       const x = point.isSaturated ? null : panel.value(point);
       if (x === null) return [];
-      const cpu = panel === P99 && point.cpuShare !== null && { figure: `${cpuText(point)} CPU` };
+      const cpu = panel === P99 && point.cpuShare !== null && { figure: `${cpuText(point)} consumer’s CPU` };
       return { x, y, text: `${names[y]}, ${panel.title}: ${duration(x)}`, ...cpu };
     }),
   }));
   const [{ floorNs }] = points;
   const values = datasets.flatMap(({ data }) => data.map(({ x }) => x)).concat(floorNs ?? []);
   const annotations = floorNs === null ? {} : { floor: verticalLine(floorNs) };
-  return dotRows({
+  const chart = dotRows({
     names,
     datasets,
     annotations,
     x: costAxis(values, { title: 'of latency', measure: { quantity: 'latency', unit: 'ns' } }),
   });
+  const shares = points.flatMap(({ isSaturated, cpuShare }, y) =>
+    isSaturated || cpuShare === null ? [] : { row: names[y], quantity: CPU.title, unit: 'share', value: cpuShare },
+  );
+  return { ...chart, furtherValues: [...shares, ...jitterValue(floorNs)] };
 }
 
 function nameOf({ name, row }: LoadPoint, section: Section): string {

@@ -22,7 +22,7 @@ export default {
         row,
         PARTS.map(([figure]) => figure),
       );
-      return shares === null ? [] : [{ name: row.label, figure: '', shares }];
+      return shares === null ? [] : [{ name: row.label, figure: '', value: null, shares }];
     });
     if (bars.length === 0) return noChart('no case was profiled');
     const parts = PARTS.map(([, label], nth) => ({ label, colour: seriesColour(nth) }));

@@ -21,6 +21,8 @@ interface Line {
 
 const QUANTILES = [0.5, 0.9, 0.99, 0.999, 0.9999] as const;
 const STEPS_PER_DECADE = 10;
+/** The step that is nearest to the median, and is moved there. */
+const MEDIAN_STEP = Math.round(Math.log10(2) * STEPS_PER_DECADE);
 
 export default {
   name: 'percentiles',
@@ -82,9 +84,10 @@ function styleOf({ row, ...line }: Line): Record<string, unknown> {
 function pointsOf({ name, latency }: Line): Record<string, unknown>[] {
   const steps = Math.max(1, Math.floor(Math.log10(latency.samples) * STEPS_PER_DECADE));
   const inner = Array.from({ length: steps + 1 }, (_, i) => {
-    const x = Number((10 ** (i / STEPS_PER_DECADE)).toPrecision(4));
+    const x = i === MEDIAN_STEP ? 2 : Number((10 ** (i / STEPS_PER_DECADE)).toPrecision(4));
     const ns = latency.at(1 - 1 / x);
-    const text = i > 0 && i % STEPS_PER_DECADE === 0 ? { text: `${name}, ${nameOf(1 - 1 / x)}: ${duration(ns)}` } : {};
+    const isMarked = i === MEDIAN_STEP || (i > 0 && i % STEPS_PER_DECADE === 0);
+    const text = isMarked ? { text: `${name}, ${nameOf(1 - 1 / x)}: ${duration(ns)}` } : {};
     return { x, actual: { x: 100 - 100 / x }, y: ns, ...text };
   });
   const largest = latency.at(1);

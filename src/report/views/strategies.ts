@@ -1,6 +1,8 @@
 /** Which one is best: bars with intervals, both backends side by side, best first. */
 
 import { wrapWidth } from '../../io/text-width.ts';
+import { isRankable } from '../../results/caveats/ranking-rule.ts';
+import type { LabResult } from '../../results/format/schema.ts';
 import { cellName, sharedTraits } from '../../results/text/cell-name.ts';
 import { operationName } from '../../results/text/operation-name.ts';
 import { sectionScale } from '../../results/text/section-scale.ts';
@@ -16,13 +18,12 @@ const MAX_TITLE_COLUMNS = 30;
 export default {
   name: 'strategies',
   title: 'Comparison',
-  build({ subjects }, _section, summary) {
+  build(record, _section, summary) {
     const scored = summary.rows.filter((row) => row.median !== null).sort(bestFirst);
     if (scored.length === 0) return noChart('no case has a result');
-    const controls = new Set(subjects.flatMap(({ name, facts }) => (facts.control === undefined ? [] : name)));
     return {
       sentence: caption(summary, scored),
-      chart: chart(summary, scored, controls),
+      chart: chart(record, summary, scored),
       table: null,
       repeatsMeasurements: true,
     };
@@ -42,7 +43,8 @@ function caption({ rows }: SectionSummary, scored: readonly SummaryRow[]): strin
   return `${what}; a ${metric.unit === 'ns' ? 'shorter' : 'longer'} bar is faster.${missing}`;
 }
 
-function chart(summary: SectionSummary, scored: readonly SummaryRow[], controls: ReadonlySet<string>): ChartSpec {
+function chart(record: LabResult, summary: SectionSummary, scored: readonly SummaryRow[]): ChartSpec {
+  const controls = new Set(record.subjects.flatMap(({ name, facts }) => (facts.control === undefined ? [] : name)));
   const { baseline } = summary;
   const scale = sectionScale(summary);
   const isTime = scored[0].cell.metric.unit === 'ns';
@@ -51,6 +53,8 @@ function chart(summary: SectionSummary, scored: readonly SummaryRow[], controls:
   const byName = Map.groupBy(rows, (row) => cellName(row, summary, 'backend'));
   const isControl = ({ cell }: SummaryRow): boolean => controls.has(cell.subject);
   const isReference = (row: SummaryRow): boolean => isControl(row) && !rows.every(isControl);
+  const competing = scored.filter((row) => !isControl(row) && isRankable(row.cell, record));
+  const fastest = competing.length > 1 ? competing[0] : undefined;
   const backends = (['js', 'wasm'] as const).filter((backend) => rows.some(({ cell }) => cell.backend === backend));
   const colours = [...byName.values()].map(([{ style }]) => algorithmColour(style));
   const series = backends.map((backend, at) => ({
@@ -65,7 +69,7 @@ function chart(summary: SectionSummary, scored: readonly SummaryRow[], controls:
     },
     bars: [...byName.values()].map((own) => {
       const row = own.find(({ cell }) => cell.backend === backend);
-      return row === undefined ? null : bar(row, cellName(row, summary));
+      return row === undefined ? null : bar(row, cellName(row, summary), row === fastest);
     }),
   }));
   const hasLine = baseline?.median != null && scored.length > 1 && !isReference(baseline);
@@ -87,6 +91,8 @@ function chart(summary: SectionSummary, scored: readonly SummaryRow[], controls:
   });
 }
 
-function bar({ median, low, high, verdict, failure }: SummaryRow, name: string): Bar {
-  return median === null ? { name, value: null, word: verdict, why: failure } : { name, value: median, low, high };
+function bar({ median, low, high, verdict, failure }: SummaryRow, name: string, isFastest: boolean): Bar {
+  return median === null
+    ? { name, value: null, word: verdict, why: failure }
+    : { name, value: median, low, high, isFastest };
 }

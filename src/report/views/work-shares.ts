@@ -13,7 +13,9 @@ export default {
   build(_record, _section, summary) {
     const bars = summary.rows.flatMap((row): SharedBar[] => {
       const shares = row.failure === null && row.cell.threads > 1 ? workShares(row.cell) : null;
-      return shares === null ? [] : [{ name: cellName(row, summary), shares, figure: percent(Math.max(...shares)) }];
+      return shares === null
+        ? []
+        : [{ name: cellName(row, summary), shares, figure: percent(Math.max(...shares)), value: null }];
     });
     if (bars.length === 0) return noChart('no case has the CPU times of several threads');
     return {

@@ -87,7 +87,7 @@ const table = z.looseObject({
   barQuantity: z.enum(['time', 'speed', 'slowdown']).optional(),
   /** The column that shows a measured count of the cases in `barColumn`. */
   countColumn: index.optional(),
-  /** The file's `traffic` has counts for its rows. They are shown only for rings. */
+  /** The file's `traffic` has counts for its rows. */
   countsTransfers: z.literal(true).optional(),
   /** Its rows are curves over the thread count on one workload. A row's `group` is its family. */
   curve: z

@@ -1,7 +1,11 @@
-/** A lab's table as the renderers take it. Comparisons and collections build theirs in the same form. */
+/**
+ * A table as the screen, the page, the slide and the CSV file take it. `shownTable` builds it from a lab's stored table, and
+ * `tableFromColumns` for comparisons and collections.
+ */
 
 import { duration, formatInterval, type Notation, significant, twoDigits } from '../../io/quantity.ts';
 import type { OverviewTable, TableColumn, TableRow, TableValue } from '../format/schema.ts';
+import type { ShownFigure } from './shown-figure.ts';
 import { betterOf, commonQuantity } from './table-values.ts';
 
 export const MISSING_MARK = '–';
@@ -32,9 +36,10 @@ export interface ShownColumn extends TableColumn {
   readonly description?: string;
 }
 
-export interface ShownRow extends Omit<TableRow, 'values'> {
+export interface ShownRow extends Omit<TableRow, 'values' | 'figures'> {
   /** `null` is a missing value. */
   readonly values: readonly (string | null)[];
+  readonly figures: readonly (ShownFigure | null)[];
   readonly styles?: readonly ValueStyle[];
   /** The terminal shows it only with `--verbose`. */
   readonly isInReportOnly?: boolean;
@@ -51,7 +56,8 @@ export interface ShownTable extends Omit<OverviewTable, 'columns' | 'rows'> {
 
 export interface ShownValue extends ValueStyle {
   readonly text: string;
-  readonly figure?: TableValue | undefined;
+  /** Words have none. */
+  readonly figure?: ShownFigure | undefined;
 }
 
 export interface ColumnValues extends Omit<ShownColumn, keyof TableColumn> {
@@ -109,7 +115,7 @@ export function columnGroups({ columns }: ShownTable): { name: string; span: num
   return groups.length > 1 ? groups.map(([name, { length }]) => ({ name, span: length })) : [];
 }
 
-export function printedValues({ values }: ShownRow): string[] {
+export function printedValues({ values }: Pick<ShownRow, 'values'>): string[] {
   return values.map((text) => text ?? MISSING_MARK);
 }
 

@@ -4,6 +4,7 @@ import { type Curves, curveNotes, panelCharts, panelsPerRow } from '../../../src
 import { spreadLabels } from '../../../src/report/charts/end-labels.ts';
 import { groupedBars } from '../../../src/report/charts/grouped-bars.ts';
 import { prepareChart } from '../../../src/report/charts/prepare-chart.ts';
+import { shownFigure } from '../../../src/results/values/shown-figure.ts';
 
 type Options = {
   scales: { x: object; y: { min: number; max: number; marks: { value: number }[] } };
@@ -15,7 +16,7 @@ const SIZE = { widthPx: 400, heightPx: 300 };
 function line(name: string, values: Record<number, number>, unit = 'M/s') {
   const points = Object.entries(values).map(([count, estimate]) => ({
     count: Number(count),
-    value: { cells: [], quantity: 'rate', unit, estimate, low: null, high: null },
+    value: shownFigure({ cells: [], quantity: 'rate', unit, estimate, low: null, high: null }, 'measured'),
   }));
   return { name, style: 0, points };
 }

@@ -4,6 +4,7 @@ import { reconcluded } from '../../../src/lab/conclude/reconclude.ts';
 import { buildViews } from '../../../src/report/page/build-views.ts';
 import { FirstMention, sentencesOf } from '../../../src/report/page/first-mention.ts';
 import { sectionParts } from '../../../src/report/page/lab-section.ts';
+import { placeSections } from '../../../src/report/page/section-places.ts';
 import { findingText, sectionFindings } from '../../../src/results/text/finding-text.ts';
 import { findingInterval } from '../../../src/results/text/interval-scope.ts';
 import { rowStyles } from '../../../src/results/text/row-styles.ts';
@@ -15,9 +16,15 @@ const record = await reconcluded(recordedRun('epyc/locks'));
 const summaries = summarize(record);
 const views = await Promise.all(summaries.map((summary) => buildViews(record, summary)));
 
+/** As in a run without tables, which would stand for some sections. */
+function partsOf(own: typeof summaries, built: typeof views) {
+  const of = { ...record, overview: { ...record.overview, tables: [] } };
+  return sectionParts(of, placeSections(of, own, built, undefined, null), null, new FirstMention([]));
+}
+
 test('a section says what the threads do, shows its chart, gives its finding with the cause, and folds the rest', () => {
   const at = summaries.findIndex(({ section }) => section.id === 'contended');
-  const [part] = sectionParts(record, [summaries[at]], [views[at]], null, new FirstMention([]));
+  const [part] = partsOf([summaries[at]], [views[at]]);
   const [shown, folded] = html`${part.content}`.text.split('<div class="folds');
   const { setup, law } = summaries[at].section;
   const [finding] = sectionFindings(record, { id: 'contended' });
@@ -28,15 +35,13 @@ test('a section says what the threads do, shows its chart, gives its finding wit
   expect(folded).toContain(law);
 });
 
-test('a section has no open chart if it has no finding, or if a table has shown its bars', () => {
-  const parts = sectionParts(record, summaries, views, null, new FirstMention([]));
-  const [shorter, fold] = [parts.at(-1)?.content, parts.at(-1)?.folds].map((part) => html`${part}`.text);
+test('a section without a clear result is folded', () => {
+  const fold = html`${partsOf(summaries, views).at(-1)?.folds}`.text;
   const undecided = record.overview.findings.filter(
     ({ section, sentence }) => section && /^[^.;]* (?:may be|about as) /.test(sentence),
   );
   expect(undecided.length).toBeGreaterThan(0);
   for (const { section } of undecided) expect(fold).toContain(`<div id="s-${section}" class="brief">`);
-  expect(shorter).toContain('<div id="s-crowded" class="brief">');
 });
 
 /** Returns what a section with the given views shows outside its fold. */
@@ -44,7 +49,7 @@ async function openPart(id: string, names: string[]): Promise<string> {
   const whole = summaries.find(({ section }) => section.id === id)!;
   const summary = { ...whole, section: { ...whole.section, views: names } };
   const own = await buildViews(record, summary);
-  const [part] = sectionParts(record, [summary], [own], null, new FirstMention([]));
+  const [part] = partsOf([summary], [own]);
   return html`${part.content}`.text.split('<div class="folds')[0];
 }
 
@@ -86,7 +91,7 @@ test('variants share a colour but no style, and a colour is used again only outs
 
 test('a section has one fold, which lists every case and repeats no table as bars', () => {
   for (const [at, summary] of summaries.entries()) {
-    const parts = sectionParts(record, [summary], [views[at]], null, new FirstMention([]));
+    const parts = partsOf([summary], [views[at]]);
     const [, fold, ...others] = html`${parts.map(({ content }) => content)}`.text.split('<details');
     expect(others).toEqual([]);
     expect(fold).not.toMatch(/<figure id="[\w-]+-(?:strategies|fairness|breakdown)"/);

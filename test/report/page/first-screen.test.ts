@@ -1,11 +1,14 @@
 /** What a report opens with, and what its slide shows. */
+
 import { describe, expect, test } from 'vitest';
 import { readRun } from '../../../src/cli/lab/gallery.ts';
 import { html } from '../../../src/io/html/html.ts';
 import { renderColumnTrials } from '../../../src/report/page/drawn-columns.ts';
 import { renderReport } from '../../../src/report/page/page.ts';
 import { tableCurves } from '../../../src/report/page/table-curves.ts';
-import type { LabResult, OverviewTable } from '../../../src/results/format/schema.ts';
+import type { LabResult } from '../../../src/results/format/schema.ts';
+import type { LabTable } from '../../../src/results/values/overview-table.ts';
+import { shownFigure } from '../../../src/results/values/shown-figure.ts';
 import { tableFromColumns } from '../../../src/results/values/shown-table.ts';
 import { atOneDistance } from '../../../src/results/values/trials-at-distance.ts';
 import { inventedScreen, MACHINES, type Timing } from '../../labs/invented-screens.ts';
@@ -71,9 +74,9 @@ test('the trials behind a column of dots are listed as numbers', () => {
   const plain = tableFromColumns(
     'Locks',
     [{ name: 'tas' }],
-    [{ head: 'longest wait', values: [{ text: '', figure: wait }] }],
+    [{ head: 'longest wait', values: [{ text: '', figure: shownFigure(wait, 'measured') }] }],
   );
-  const table = { ...plain, columns: [{ ...plain.columns[0], view: 'dots' }] } as OverviewTable;
+  const table = { ...plain, columns: [{ ...plain.columns[0], view: 'dots' }] } as LabTable;
   expect(html`${renderColumnTrials(table)}`.text).toMatch(/longest wait.*tas.*900 ns.*3\.0 ms/);
 });
 

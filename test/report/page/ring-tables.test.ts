@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { tablePlaces } from '../../../src/report/page/overview.ts';
 import type { LabResult, Traffic } from '../../../src/results/format/schema.ts';
-import { shownTable } from '../../../src/results/values/overview-table.ts';
 import { inventedScreen, MACHINES } from '../../labs/invented-screens.ts';
 
 const { record: measured } = inventedScreen('ringbuf', MACHINES['two sockets'], () => 50);
@@ -13,10 +12,4 @@ test('the table by distance and the curve come before the diagrams', () => {
   const titles = tablePlaces(record, null).opening.map((at) => record.overview.tables[at].title);
   expect(titles).toContain('By distance between the two threads');
   expect(titles).toContain('N producers and N consumers, by total threads');
-});
-
-test('the key of a simulated run does not speak of a measurement', () => {
-  const simulated = { ...record, cells: record.cells.map((cell) => ({ ...cell, simulated: true as const })) };
-  expect(shownTable(record, 0).notes.at(-1)).toContain('off the measured one');
-  expect(shownTable(simulated, 0).notes.at(-1)).toMatch(/A dash means that the simulation gave no reliable counts/);
 });

@@ -26,7 +26,9 @@ const noise = (block: number) => [0.9, 1.1][block % 2];
 async function chartsOf(record: LabResult, section?: string) {
   const summaries = summarize(record).filter((summary) => (section ?? summary.section.id) === summary.section.id);
   const views = await Promise.all(summaries.map((summary) => buildViews(record, summary)));
-  return views.flat().flatMap(({ id, result: { chart } }) => (chart ? { id, chart } : []));
+  return views
+    .flat()
+    .flatMap(({ id, source, result: { chart } }) => (chart ? { id, chart: { ...chart, source } } : []));
 }
 
 const locks = inventedScreen('locks', { shape: { coresPerL3: 8 }, sections: ['threads'] }, (name, { threads }) => ({
@@ -35,7 +37,7 @@ const locks = inventedScreen('locks', { shape: { coresPerL3: 8 }, sections: ['th
 })).record;
 
 test('a table and its curve have the same values, each within its interval', () => {
-  const ofTable = linesOf(tableEntries(shownTable(locks, 0)));
+  const ofTable = linesOf(tableEntries(shownTable(locks, locks.overview.tables[0])));
   const ofChart = linesOf(panelCharts(tableCurves(locks, 0)!, { heightPx: 300 }).flatMap(chartEntries));
   for (const lines of [ofTable, ofChart]) {
     const line = lines.find(({ row, x }) => row === 'tas' && x === '8')!;
@@ -72,7 +74,7 @@ test('under load, each latency and each share of a CPU has its own quantity', as
   expect(lines.map(({ quantity, value, unit }) => [quantity, Number(value), unit])).toEqual([
     ['p50 latency', point.p50Ns, 'ns'],
     ['p99 latency', point.p99Ns, 'ns'],
-    ['CPU use', point.cpuShare, 'share'],
+    ['consumer’s CPU', point.cpuShare, 'share'],
   ]);
 });
 
@@ -105,6 +107,13 @@ test.for([
     }
 });
 
+test('the percentiles have each line’s median', async () => {
+  const record = await reconcluded(recordedRun('xeon/ringbuf-1'));
+  const [{ chart }] = (await chartsOf(record)).filter(({ id }) => id.endsWith('-percentiles'));
+  const medians = linesOf(chartEntries(chart)).filter(({ x }) => x === '50');
+  expect(medians.map(({ row }) => row)).toEqual(chart.data.datasets.map(({ label }) => label));
+});
+
 test('a simulation says so on each line, and a user’s text stays text', async () => {
   const cells = locks.cells.map((cell) => ({ ...cell, simulated: true as const }));
   const [{ chart }] = await chartsOf({ ...locks, cells }, 'threads');
@@ -116,5 +125,11 @@ test('near and far each have their own value', () => {
   const [near, far] = [20, 90].map((estimate) => ({ estimate, trials: [estimate, estimate] }));
   const values = [{ name: 'tas', unit: 'ns', near, far, slowdown: 4.5, isClear: true }];
   const page = html`${renderNearAndFar({ sentence: '', values }, [70, 400], { title: 'Locks' })}`.text;
-  expect(page).toMatch(/,tas,near,,time,20,,,ns,measured,\s+,tas,far,,time,90,,,ns,measured,/);
+  for (const line of [
+    ',tas,near,,time,20,,,ns,measured,',
+    ',tas,far,,time,90,,,ns,',
+    ',tas,when far,,slowdown,4.5,,,x,',
+  ])
+    expect(page).toContain(line);
+  expect(page).toContain(',tas,&quot;far, trial&quot;,2,time,90,');
 });

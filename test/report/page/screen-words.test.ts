@@ -1,4 +1,5 @@
 /** The page and the slide say what the screen says. */
+
 import { describe, expect, test } from 'vitest';
 import { html } from '../../../src/io/html/html.ts';
 import { barKey, tableBars } from '../../../src/report/charts/table-bars.ts';
@@ -9,6 +10,7 @@ import { renderNearAndFar } from '../../../src/report/page/near-and-far.ts';
 import { renderReport } from '../../../src/report/page/page.ts';
 import { screenTables } from '../../../src/report/terminal/screen-tables.ts';
 import type { LabResult } from '../../../src/results/format/schema.ts';
+import { shownTables } from '../../../src/results/values/overview-table.ts';
 import { summarize } from '../../../src/results/values/summary.ts';
 import { inventedScreen, type Timing } from '../../labs/invented-screens.ts';
 
@@ -25,7 +27,7 @@ test.for([
   ['locks', ['one-thread', 'contended', 'crowded']],
 ] as const)('the page and the slide of %s have the titles of the screen', async ([lab, sections]) => {
   const record = run(lab, sections, (name) => 100 * name.length);
-  const titles = screenTables(record.overview.tables).map(({ table }) => table.title);
+  const titles = screenTables(shownTables(record)).map(({ table }) => table.title);
   const { page, table: slide } = await renderReport(record, { fileName: 'run.json', sha256: '' });
   for (const title of titles) expect(page).toContain(`<b>${title}</b>`);
   expect(titles).toContain(slide?.table.title);
@@ -66,12 +68,23 @@ describe('the fastest strategy', () => {
 });
 
 test('the key names the baseline of the factor', () => {
-  const [table] = rings({ 'spsc-cached': 100 }).overview.tables;
+  const [table] = shownTables(rings({ 'spsc-cached': 100 }));
   const cells = ['spsc-cached', 'spsc-lamport'].map(
     (name) => `${table.rows.find((row) => row.name === name)?.cells[0]}`,
   );
   expect(barKey(table, tableBars(table, { cells, isClear: true }))).toContain('compare spsc-cached with spsc-lamport.');
   expect(barKey(table, tableBars(table, { cells: [], isClear: false }))).toBe('');
+});
+
+test('the bar of the fastest row says so, also if the text compares two others', () => {
+  const [table] = shownTables(rings({ 'spsc-adaptive': 50, 'spsc-cached': 100 }));
+  const cells = ['spsc-cached', 'spsc-lamport'].map(
+    (name) => `${table.rows.find((row) => row.name === name)?.cells[0]}`,
+  );
+  const labels = tableBars(table, { cells, isClear: true }).flatMap(({ label }, at) =>
+    label ? `${table.rows[at].name}: ${label}` : [],
+  );
+  expect(labels).toEqual(['spsc-cached: 10x', 'spsc-adaptive: fastest']);
 });
 
 test('the table of measurements has the value of each trial', () => {

@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest';
 import { overviewCaption, renderOverviewTable } from '../../../src/report/terminal/overview-table.ts';
-import type { OverviewTable } from '../../../src/results/values/overview-table.ts';
+import type { LabTable } from '../../../src/results/values/overview-table.ts';
+import { shownFigure } from '../../../src/results/values/shown-figure.ts';
 
-const time = (estimate: number) => ({ cells: [], quantity: 'cost', unit: 'ns', estimate, low: null, high: null });
+const time = (estimate: number) =>
+  shownFigure({ cells: [], quantity: 'cost', unit: 'ns', estimate, low: null, high: null }, 'measured');
 const column = { quantity: 'cost', better: 'lower', isSpeed: true } as const;
 
-const latency: OverviewTable = {
+const latency: LabTable = {
   title: 'Latency',
   heads: [''],
   columns: [column],
@@ -35,7 +37,7 @@ test('long heads wrap so that the table stays whole, and each group has one head
     { ...row, name: 'ticket', group: 'FIFO' },
     { ...row, name: 'mcs', group: 'FIFO' },
   ];
-  const table: OverviewTable = { ...latency, bars: 'none', heads: ['alone', 'long critical section'], rows };
+  const table: LabTable = { ...latency, bars: 'none', heads: ['alone', 'long critical section'], rows };
   expect(renderOverviewTable(table, { columns: 36, colour: false }).split('\n')).toEqual([
     '                 long critical',
     'Latency   alone        section',

@@ -20,6 +20,8 @@ import type { LabResult, OverviewTable } from '../../../results/format/schema.ts
 import { statedValue } from '../../../results/text/figure-text.ts';
 import { withDetails } from '../../../results/text/row-label.ts';
 import { BACKEND_NAMES } from '../../../results/text/series-style.ts';
+import { shownTable } from '../../../results/values/overview-table.ts';
+import { shownFigure, sourceOf } from '../../../results/values/shown-figure.ts';
 import { preciseText, type ShownValue } from '../../../results/values/shown-table.ts';
 import type { Occurrence } from '../../shared/cases/cases.ts';
 import { differenceIn, leadOfCase } from '../../shared/cases/key-rows.ts';
@@ -289,7 +291,8 @@ function valueOn(screen: MachineScreen, column: JoinedColumn, row: number, joine
     return other?.figure && hasItsThreads ? { text: `${statedValue(other.figure)} (${other.row.cell.backend})` } : null;
   }
   const text = entryText(entry, (figure) => preciseText(figure) ?? statedValue(figure));
-  const figure = storedValue(screen.found, entry);
+  const stored = storedValue(screen.found, entry);
+  const figure = stored && shownFigure(stored, sourceOf([entry.row.cell]));
   // A word such as `saturated` stands in place of a time, which must get neither a bar nor a value in the CSV file.
   if (figure === null || (entry.part.text !== undefined && speedOf(entry) > 0)) return { text };
   // The uncertainty of a simulation is the model's error, and a lab's own text may not be in the figure's unit.
@@ -314,9 +317,10 @@ function countGroups(printed: readonly Printed[], names: readonly string[], { ti
   return [...heads].map((head) => {
     const rows = names.map((name): SpeedRow => {
       const bySide = titles.map((_, side) => {
-        const table = printed.find(({ screen }) => screen.side === side)?.table;
+        const own = printed.find(({ screen }) => screen.side === side);
+        const table = own && shownTable(own.screen.found.record, own.table);
         const at = table?.heads.indexOf(head) ?? -1;
-        const row = table?.rows.find((own) => own.name === name);
+        const row = table?.rows.find((line) => line.name === name);
         return row?.figures[at]
           ? { text: row.values[at], figure: { ...row.figures[at], low: null, high: null } }
           : null;

@@ -65,7 +65,6 @@ export function curveChart(
       title: titles[side],
       lines: lines.filter(({ points }) => points.length > 0),
       boundaries: boundariesOn(side, drawn),
-      isSimulated: drawn.some(({ runs }) => runs[side].some(({ cell }) => cell.simulated)),
     };
   });
   const without = titles.filter((_, side) => !sides.includes(side));

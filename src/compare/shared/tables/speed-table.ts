@@ -1,8 +1,8 @@
 /** Tables with each side's values, and its speedups over one of the sides. */
 
 import { CI, shortTimes } from '../../../io/quantity.ts';
-import type { TableValue } from '../../../results/format/schema.ts';
 import { withDetails } from '../../../results/text/row-label.ts';
+import type { ShownFigure, Source } from '../../../results/values/shown-figure.ts';
 import {
   type ColumnValues,
   type RowName,
@@ -52,6 +52,11 @@ export interface SpeedTable extends ShownTable {
   readonly reference: number;
   /** Each side's speedup is absent if it has none, and for the reference itself. */
   readonly rows: readonly (ShownRow & SpeedRow & { readonly speedups: readonly (FigureWithin | undefined)[] })[];
+}
+
+/** A ratio is simulated if one of its machines is. */
+export function sourceOfSides(sides: Context['sides']): Source {
+  return sides.some(({ machine }) => machine.isSimulated) ? 'simulated' : 'measured';
 }
 
 export function sideColumns<Row>(
@@ -127,8 +132,16 @@ function speedupValue(pair: KeyRow | undefined, side: number, reference: number,
   if (pair === undefined) return { text: '' };
   if (pair.isInOtherPhase) return { text: 'no verdict', tone: 'quiet' };
   const { estimate, fast, isClear } = leadIn(pair, context);
-  const figure: TableValue = { ...speedupIn(pair, side, reference), cells: [], quantity: 'speed', unit: 'x' };
-  const text = shortTimes(fast === side ? estimate : 1 / estimate) + (doubtIn(pair, context) === null ? '' : '?');
+  const isDoubtful = doubtIn(pair, context) !== null;
+  const figure: ShownFigure = {
+    ...speedupIn(pair, side, reference),
+    cells: [],
+    quantity: 'speed',
+    unit: 'x',
+    source: sourceOfSides([context.sides[side], context.sides[reference]]),
+    marks: isDoubtful ? ['undecided'] : [],
+  };
+  const text = shortTimes(fast === side ? estimate : 1 / estimate) + (isDoubtful ? '?' : '');
   return { text, figure, tone: isClear ? undefined : 'quiet' };
 }
 

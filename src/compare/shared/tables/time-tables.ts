@@ -5,6 +5,7 @@ import { counted } from '../../../io/counted.ts';
 import { CI, duration, singular, times } from '../../../io/quantity.ts';
 import { BACKEND_NAMES } from '../../../results/text/series-style.ts';
 import { BASIC_COSTS } from '../../../results/values/basic-costs.ts';
+import { type ShownFigure, type Source, shownFigure, sourceOf } from '../../../results/values/shown-figure.ts';
 import {
   type ColumnValues,
   type ShownTable,
@@ -25,6 +26,7 @@ import {
   type SpeedRow,
   type SpeedTable,
   sideColumns,
+  sourceOfSides,
   speedTable,
   withThreadCounts,
 } from './speed-table.ts';
@@ -90,7 +92,11 @@ function runsWith(ids: readonly string[], { runs }: Side): Occurrence[] {
 
 function timeValue(runs: readonly Occurrence[]): ShownValue | null {
   const time = rankedTime(runs);
-  return time && { text: duration(time.estimate), figure: { ...time, cells: [], quantity: 'cost', unit: 'ns' } };
+  return time && { text: duration(time.estimate), figure: timeFigure(time, sourceOf(runs.map(({ cell }) => cell))) };
+}
+
+function timeFigure(time: FigureWithin, source: Source): ShownFigure {
+  return shownFigure({ ...time, cells: [], quantity: 'cost', unit: 'ns' }, source);
 }
 
 export interface NamedCase {
@@ -112,7 +118,7 @@ export function caseTable(
 ): SpeedTable {
   const rows = cases.map(({ name, row, runs }): SpeedRow => {
     const label = withThreadCounts(name, row.lead?.threads.map((own) => own?.max) ?? []);
-    const bySide = row.sides.map((side) => measuredValue(side, textOf));
+    const bySide = row.sides.map((side, at) => measuredValue(side, sourceOfSides([comparison.sides[at]]), textOf));
     const differs = comparison.isSameMachine ? differenceOfVersions(row) : row.lead?.differs;
     // On one machine, the column of speeds says what differs.
     return {
@@ -144,7 +150,11 @@ function differenceOfVersions({ against }: Row): Difference {
   return against.some(({ hasOtherParameters }) => hasOtherParameters) ? 'parameters' : undefined;
 }
 
-function measuredValue(side: Measured | null, textOf?: (figure: FigureWithin) => string): ShownValue | null {
+function measuredValue(
+  side: Measured | null,
+  source: Source,
+  textOf?: (figure: FigureWithin) => string,
+): ShownValue | null {
   const time = rankedFigure(side);
   const text = measuredText(side, textOf);
   if (text === null) return null;
@@ -153,7 +163,7 @@ function measuredValue(side: Measured | null, textOf?: (figure: FigureWithin) =>
   const bounds = side?.p99Ns === undefined ? {} : { low: null, high: null };
   return {
     text,
-    figure: time && !textOf ? { ...time, ...bounds, cells: [], quantity: 'cost', unit: 'ns' } : undefined,
+    figure: time && !textOf ? timeFigure({ ...time, ...bounds }, source) : undefined,
   };
 }
 

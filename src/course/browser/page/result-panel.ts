@@ -81,7 +81,9 @@ export class ResultPanel {
 
   #showEvidence({ judgement, omitted, hasPassed, interruption }: Attempt): void {
     const { curves, playable, hasPrinted } = judgement;
-    const shown = curves ? [{ id: CHART, title: curves.title, result: lawView(curves), image: null }] : [];
+    const shown = curves
+      ? [{ id: CHART, title: curves.title, result: lawView(curves), source: 'measured' as const, image: null }]
+      : [];
     const notes = [...omitted].map((title) => `Some measurements need Node.js, and are missing here: “${title}”`);
     if (interruption !== null) notes.push(`This report is incomplete. ${interruption}`);
     if (hasPassed && hasPrinted) notes.push('What console.log prints is shown only in the trace of a failure.');

@@ -18,7 +18,7 @@ import type { LabResult } from '../../../results/format/schema.ts';
 import { withDetails } from '../../../results/text/row-label.ts';
 import { backendName } from '../../../results/text/series-style.ts';
 import { countsOutcomes } from '../../../results/values/outcomes.ts';
-import { captionWithNotes, withScreenWords } from '../../../results/values/overview-table.ts';
+import { captionWithNotes, shownTable } from '../../../results/values/overview-table.ts';
 import { type SectionSummary, summarize } from '../../../results/values/summary.ts';
 import type { PageFigures } from '../data.ts';
 import { valuesTable } from './values-table.ts';
@@ -109,7 +109,7 @@ async function tableFigure(record: LabResult, id: string, { heading }: Slot): Pr
   const findings = await findingsIn(record);
   const grid = gridsOf(findings, overview?.tables ?? []).find(({ spec }) => spec.id === id);
   if (grid === undefined) return null;
-  const table = withScreenWords(ownTableOf(findings, grid));
+  const table = shownTable(record, ownTableOf(findings, grid));
   const { title, heads, rows } = table;
   const twin = renderTwin(`${heading}, ${title}`, {
     head: ['', ...heads.map((head) => head || 'value')],

@@ -2,13 +2,14 @@
 
 import { listed } from '../../../io/counted.ts';
 import { isControl } from '../../../results/caveats/ranking-rule.ts';
-import type { Section } from '../../../results/format/schema.ts';
+import type { OverviewTable, Section } from '../../../results/format/schema.ts';
 import { paramText } from '../../../results/text/param-text.ts';
 import type { SummaryRow } from '../../../results/values/summary.ts';
 import { workloadKey } from '../../plan/experiment.ts';
 import type { LabSpec, SectionSpec } from '../../spec.ts';
 import type { Findings } from '../findings.ts';
 import type { Part, TableSpec } from '../overview.ts';
+import { overviewTables } from '../overview-tables.ts';
 import { BACKENDS, pickAll } from '../pick.ts';
 import { RATE } from '../quantities.ts';
 import { axesOf } from '../sweep/points.ts';
@@ -85,6 +86,14 @@ export function furtherTablesOf(
   asked: readonly string[],
 ): TableSpec[] {
   return sectionTables(found, lab, measured, asked).flatMap((table) => furtherTables(measured.spec, table));
+}
+
+/** Returns the further values of all sections. Those of a second loop are among the lab's own tables. */
+export function furtherSectionTables(found: Findings, lab: LabSpec, asked: readonly string[]): OverviewTable[] {
+  const tables = measuredSections(found, lab)
+    .filter(({ spec }) => spec.secondLoopName === undefined)
+    .flatMap((measured) => furtherTablesOf(found, lab, measured, asked));
+  return overviewTables({ tables }, found);
 }
 
 /** Returns whether a swept parameter applies to a case. A tunable applies only to the algorithms that have it. */
