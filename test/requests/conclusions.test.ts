@@ -81,6 +81,16 @@ test('at a rate, the least total CPU time wins, and postMessage wins a tie', asy
   expect(record.overview.choice?.sentence).toContain('With 1,000 requests per second, use postMessage.');
 });
 
+test('the pool is compared also if Piscina beats it', async () => {
+  const record = await atRate('1k', () => ({
+    'post-message': [20_000, 20_000],
+    'pool()': [30_000, 30_000],
+    Piscina: [10_000, 10_000],
+  }));
+  expect(record.headline).toMatch(/1\.5x as high with pool\(\).* 2\.0x as high with postMessage as with Piscina/);
+  expect(advised(record)).toBe('Piscina');
+});
+
 test('a way that falls behind is not advised, however little CPU time it takes', async () => {
   const record = await atRate('10k', () => ({ Piscina: [10_000, 50_000] }));
   expect(advised(record)).toBe('Piscina');

@@ -1,6 +1,7 @@
-/** Compares the first way, which is postMessage unless the user leaves it out, with the best of the others. */
+/** Compares pool() with postMessage, and Piscina too if it is the best. If a way is missing, the next takes its place. */
 import { shortRate } from '../../../src/io/quantity.ts';
 import {
+  bestRow,
   type CallSpec,
   COST,
   cheapestRow,
@@ -34,11 +35,16 @@ export function overBaseline(section: string): TakeawaySpec<CallSpec> {
 }
 
 function clausesOf(found: Findings, ranking: Ranking): Clause[] {
-  const { rivals, cost, condition, inFlight } = ranking;
+  const [baseline, ...others] = ranking.rivals;
+  if (others.length === 0) return [aloneClause(found, ranking)];
+  const best = bestRow(found, ranking.rivals, ranking.cost);
+  const challengers = others.filter((row, at) => at === 0 || row === best);
+  return challengers.flatMap((challenger) => comparisonOf(found, ranking, challenger, baseline));
+}
+
+function comparisonOf(found: Findings, ranking: Ranking, challenger: SummaryRow, baseline: SummaryRow): Clause[] {
+  const { cost, condition, inFlight } = ranking;
   const setting = `With ${condition}`;
-  const [baseline, ...others] = rivals;
-  const challenger = cheapestRow(found, others, cost);
-  if (challenger === undefined) return [aloneClause(found, ranking)];
   if (inFlight !== undefined)
     return found.figure(challenger, baseline).map((ratio) => {
       const outcome = outcomeOf(found.record, ratio);
