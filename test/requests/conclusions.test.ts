@@ -98,6 +98,11 @@ test('a way that falls behind is not advised, however little CPU time it takes',
   expect(rowsOf(record)[0]).toMatch(/saturated,saturated$/);
 });
 
+test('a way that falls behind is named beside the comparison of the others', async () => {
+  const { headline } = await atRate('1k', () => ({ 'post-message': [1000, 1000], Piscina: [2000, 2000] }));
+  expect(headline).toMatch(/2\.0x as high with Piscina.* pool\(\) does not keep up/);
+});
+
 test('if no way keeps up, none is advised', async () => {
   const { overview, headline } = await atRate('10k', () => ({}));
   expect(overview.choice).toBeUndefined();

@@ -39,7 +39,9 @@ function clausesOf(found: Findings, ranking: Ranking): Clause[] {
   if (others.length === 0) return [aloneClause(found, ranking)];
   const best = bestRow(found, ranking.rivals, ranking.cost);
   const challengers = others.filter((row, at) => at === 0 || row === best);
-  return challengers.flatMap((challenger) => comparisonOf(found, ranking, challenger, baseline));
+  const clauses = challengers.flatMap((challenger) => comparisonOf(found, ranking, challenger, baseline));
+  const behind = ranking.cases.filter(({ cell }) => isSaturated(cell));
+  return behind.length === 0 ? clauses : [...clauses, { text: `At that rate, ${fallBehind(behind)}`, figures: [] }];
 }
 
 function comparisonOf(found: Findings, ranking: Ranking, challenger: SummaryRow, baseline: SummaryRow): Clause[] {

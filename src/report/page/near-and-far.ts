@@ -3,7 +3,7 @@
 import { type Content, html } from '../../io/html/html.ts';
 import { shortDuration, shortTimes } from '../../io/quantity.ts';
 import type { DistanceEffect, DistanceEffects, OverviewTable } from '../../results/format/schema.ts';
-import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
+import { isWithinTie } from '../../results/values/contest.ts';
 import type { Mark } from '../../results/values/shown-figure.ts';
 import { dotScale, renderDotAxis, renderDots, renderTrials } from './dots.ts';
 import type { CsvEntry } from './figure-csv.ts';
@@ -83,7 +83,7 @@ function renderWorkload(effects: readonly DistanceEffect[]): Content {
 }
 
 function isLarge(slowdown: number = 1): boolean {
-  return Math.max(slowdown, 1 / slowdown) > MAX_TIE_RATIO;
+  return !isWithinTie(slowdown);
 }
 
 function changeText({ slowdown, isClear }: DistanceEffect): Content {
