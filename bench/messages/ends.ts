@@ -22,7 +22,8 @@ import { type MessageFunction, messageIn } from '../../src/user-modules/message-
 import type { Prepared } from '../../src/user-modules/prepare.ts';
 import { EXAMPLES, type ExampleName } from './examples.ts';
 import { Inbox } from './inbox.ts';
-import { Outbox } from './outbox.ts';
+import { Originals } from './originals.ts';
+import { createMessages, Outbox } from './outbox.ts';
 
 const ANNOUNCED: i32 = 0;
 export const SENT: i32 = LINE_WORDS;
@@ -39,13 +40,14 @@ interface Connection {
   readonly ofWay: unknown;
   /** A producer posts its messages to the consumer once, for the check. */
   readonly ports: readonly MessagePort[];
-  readonly isProducer: boolean;
+  /** The producers come first, and then the consumer. */
+  readonly rank: number;
 }
 
 /** This thread's end. Each visit has an instance of this module. */
 export const end = {} as { way: MessageWay; shape: MessageShape; outbox: Outbox; inbox: Inbox };
 let checkPorts: readonly MessagePort[] = [];
-let originals: unknown[][] | undefined;
+let originals: Originals | undefined;
 let announcedBefore: i32 = 0;
 
 export function connect(way: MessageWay, source: MessageSource, traffic: Traffic): PeerConnection[] {
@@ -53,25 +55,24 @@ export function connect(way: MessageWay, source: MessageSource, traffic: Traffic
   return way.connect(traffic).map(({ connection: ofWay, transfer = [] }, rank) => {
     const isProducer = rank < traffic.producers;
     const ports = isProducer ? [channels[rank].port1] : channels.map(({ port2 }) => port2);
-    const connection: Connection = { source, traffic, ofWay, ports, isProducer };
+    const connection: Connection = { source, traffic, ofWay, ports, rank };
     return { connection, transfer: [...transfer, ...ports] };
   });
 }
 
 async function attach(subject: RingSpec, connection: unknown): Promise<void> {
-  const { source, traffic, ofWay, ports, isProducer } = connection as Connection;
-  const { shape } = traffic;
+  const { source, traffic, ofWay, ports, rank } = connection as Connection;
+  const { shape, producers, isBatched } = traffic;
   const way = subject.messages as MessageWay;
   Object.assign(end, { way, shape });
-  if (!isProducer) {
-    end.inbox = new Inbox(way.openReceiver(ofWay, shape), shape.buffers);
+  if (rank === producers) {
+    end.inbox = new Inbox(way.openReceiver(ofWay, shape), shape.buffers, isBatched);
     checkPorts = ports;
     return;
   }
-  const message = await messageFunction(source);
-  const messages = Array.from({ length: shape.count }, (_, i) => message(i));
+  const messages = createMessages(await messageFunction(source), traffic, rank);
   ports[0].postMessage(messages);
-  end.outbox = new Outbox(way.openSender(ofWay, shape), messages);
+  end.outbox = new Outbox(way.openSender(ofWay, shape), messages, isBatched);
 }
 
 async function messageFunction(source: MessageSource): Promise<MessageFunction> {
@@ -97,7 +98,7 @@ export function expectsMore(words: Words, control: Words, producers: i32): boole
 export function checkReceived(mine: Words): void {
   const { inbox } = end;
   // The producers have posted these before the first start line.
-  originals ??= checkPorts.map((port) => receiveMessageOnPort(port)?.message);
+  originals ??= new Originals(checkPorts.map((port) => receiveMessageOnPort(port)?.message));
   announcedBefore = (announcedBefore + inbox.received) | 0;
   mine[OPS] = inbox.received; // plain: own words, published by the worker's add to FINISHED
   mine[ITEMS] = inbox.received;
@@ -118,7 +119,9 @@ export const COMMON = {
     const consumer = threads[threads.length - 1];
     const sent = threads.slice(0, -1).reduce((sum, { items }) => sum + items, 0);
     return [
-      ...(consumer.errors > 0 ? [`${consumer.errors} of the checked messages arrived changed or out of order`] : []),
+      ...(consumer.errors > 0
+        ? [`${consumer.errors} of the checked messages arrived changed, twice or out of order`]
+        : []),
       ...(sent === consumer.items ? [] : [`${sent} messages were sent, but ${consumer.items} arrived`]),
     ];
   },

@@ -8,7 +8,7 @@ export interface Example {
 
 const START_MS = 1.8e12;
 const BUFFER_BYTES = 2 ** 16;
-const SMALL = { count: 1000, channelBytes: 2 ** 20, buffers: [], hasBuffer: false };
+const SMALL = { count: 10_000, channelBytes: 2 ** 20, buffers: [], hasBuffer: false };
 const NO_BUFFER = { transfer: 'it has no buffer' };
 
 export const EXAMPLES = {

@@ -2,9 +2,9 @@
  * What the consumer does with a message. Comparing each one would take longer than passing it, so the consumer counts them
  * all, keeps a sample, and compares that with the producers' originals after the trial.
  */
-import { isDeepStrictEqual } from 'node:util';
 import type { BufferField, MessageReceiver } from '../../src/contract.ts';
 import { binaryAt, copyOf } from './buffers.ts';
+import type { Originals } from './originals.ts';
 
 const LINE_BYTES = 64;
 /** The first message that a trial keeps is one of so many. The gaps then double. */
@@ -17,18 +17,20 @@ export class Inbox {
   /** Keeps the result of the reads, so that no compiler removes them. */
   zeros = 0;
   readonly #buffers: readonly BufferField[];
+  readonly #isBatched: boolean;
   #receivedBefore = 0;
   #nextKept = 0;
   readonly #kept = new Map<number, unknown>();
 
-  constructor(receiver: MessageReceiver, buffers: readonly BufferField[]) {
+  constructor(receiver: MessageReceiver, buffers: readonly BufferField[], isBatched: boolean) {
     this.receiver = receiver;
     this.#buffers = buffers;
+    this.#isBatched = isBatched;
   }
 
   /** Calls `onDelivery` after each message or batch, until it returns false. */
-  listen(isBatched: boolean, onDelivery: () => boolean): Promise<void> {
-    if (!isBatched)
+  listen(onDelivery: () => boolean): Promise<void> {
+    if (!this.#isBatched)
       return this.receiver.listen((message) => {
         this.#accept(message);
         return onDelivery();
@@ -39,20 +41,11 @@ export class Inbox {
     });
   }
 
-  /**
-   * Ends a trial, and returns how many of the kept messages are wrong. Those of one producer must also be in order.
-   *
-   * @param originals - a structured clone of each producer's messages.
-   */
-  countWrong(originals: readonly (readonly unknown[])[]): number {
-    let wrong = 0;
-    for (const [position, message] of this.#kept) {
-      const [first] = originals;
-      const candidates =
-        originals.length > 1 ? originals.flat() : [first[(this.#receivedBefore + position) % first.length]];
-      const clone = structuredClone(message); // a channel keeps more of an error than a clone does
-      if (!candidates.some((original) => isDeepStrictEqual(clone, original))) wrong++;
-    }
+  /** Ends a trial, and returns how many of the kept messages are wrong. A message that nobody has sent counts as one. */
+  countWrong(originals: Originals): number {
+    let wrong = this.receiver.hasSurplus() ? 1 : 0;
+    for (const [position, message] of this.#kept)
+      if (!originals.mayArriveAt(this.#receivedBefore + position, message)) wrong++;
     this.#kept.clear();
     this.#receivedBefore += this.received;
     this.received = 0;

@@ -34,8 +34,7 @@ export async function loopFor(
       const obstacle = obstacleFor(subject, shape);
       if (obstacle !== undefined) return `it cannot carry this message, because ${obstacle}`;
       const { producers, messagesInRow } = trafficOf(shape, params);
-      // The views in a batch share their buffers.
-      const bytes = isBatched(params) ? shape.meanBytes : queuedBytes(subject.messages as MessageWay, shape);
+      const bytes = heldBytes(subject.messages as MessageWay, shape, params);
       if (producers * messagesInRow * bytes > MAX_BYTES_IN_ROW)
         return `the producers’ bursts or batches must have at most ${MAX_BYTES_IN_ROW / 2 ** 20} MiB together`;
       if (isBatched(params) && shape.blockLength !== undefined && subject.messages?.obstacle === 'ring')
@@ -44,6 +43,14 @@ export async function loopFor(
     },
   };
   return { path, spec };
+}
+
+/** Returns the mean memory that a message of a burst or a batch takes. */
+function heldBytes(way: MessageWay, shape: MessageShape, params: Params): number {
+  const { meanBytes, meanSurplusBytes = 0, reusesObject } = shape;
+  if (!isBatched(params)) return queuedBytes(way, shape);
+  // The views in a batch share their buffers, unless each message has been cloned.
+  return reusesObject ? meanBytes + meanSurplusBytes : meanBytes;
 }
 
 /** Returns why a subject cannot carry the messages, as a clause after "because". */
@@ -55,9 +62,10 @@ export function obstacleFor({ messages }: RingSpec, { obstacles }: MessageShape)
 /** @param params - those of either loop. */
 export function trafficOf(shape: MessageShape, params: Params): Traffic {
   const messagesInRow = 'batch' in params ? params.batch : scheduleOf(params).messagesInRow;
-  return { shape, producers: params.producers, messagesInRow };
+  const { producers, maxDelayNs = 0 } = params;
+  return { shape, producers, messagesInRow, isBatched: isBatched(params), maxDelayMs: maxDelayNs / 1e6 };
 }
 
-export function isBatched({ batch, batchNs }: Params): boolean {
-  return batch > 1 || batchNs > 0;
+export function isBatched({ batch, batchNs, maxDelayNs = 0 }: Params): boolean {
+  return batch > 1 || (batchNs > 0 && maxDelayNs === 0);
 }

@@ -1,7 +1,9 @@
 /** `postMessage` and a listener, with a port for each producer. A batch is one array. */
-import { MessageChannel, type MessagePort } from 'node:worker_threads';
+import { MessageChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 import type { BufferField, MessageWay } from '../../src/contract.ts';
 import { bufferAt } from './buffers.ts';
+
+const NO_BACKPRESSURE = 'Its queue grows without limit if the receiver falls behind.';
 
 export const posted: MessageWay = {
   isUnbounded: true,
@@ -20,12 +22,14 @@ export const posted: MessageWay = {
     return {
       listen: (onMessage) => listenOnPorts(ports, onMessage),
       listenForBatches: (onBatch) => listenOnPorts(ports, onBatch),
+      hasSurplus: () => ports.some((port) => receiveMessageOnPort(port) !== undefined),
     };
   },
-  code: () => ({
+  code: ({ isBatched }) => ({
     send: (to, message) => `${to}.postMessage(${message})`,
     sendMany: (to) => `${to}.postMessage(batch)`,
-    receive,
+    receive: (from) => listenerCode(from, isBatched),
+    limits: [NO_BACKPRESSURE],
   }),
 };
 
@@ -42,12 +46,13 @@ export const transferred: MessageWay = {
       sendMany: (batch) => port.postMessage(batch, batch.flatMap(buffersOf)),
     };
   },
-  code({ shape: { buffers } }) {
+  code({ shape: { buffers }, isBatched }) {
     const list = (message: string): string => `[${buffers.map((field) => message + bufferCode(field)).join(', ')}]`;
     return {
       send: (to, message) => `${to}.postMessage(${message}, ${list(message)})`,
       sendMany: (to) => `${to}.postMessage(batch, batch.flatMap((message) => ${list('message')}))`,
-      receive,
+      receive: (from) => listenerCode(from, isBatched),
+      limits: [NO_BACKPRESSURE, 'The sender loses each buffer that it sends.'],
     };
   },
 };
@@ -67,7 +72,7 @@ export function listenOnPorts<Message>(
   });
 }
 
-function receive(from: string, isBatched: boolean): string {
+function listenerCode(from: string, isBatched: boolean): string {
   return `${from}.on('message', ${isBatched ? '(batch) => batch.forEach(handle)' : 'handle'});`;
 }
 

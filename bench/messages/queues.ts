@@ -1,4 +1,4 @@
-/** `channel()` and `ring()`, sized for the messages and received with `for await`. */
+/** `channel()` and `ring()`, sized for the messages, with async sends and `for await`. */
 import { inspect } from 'node:util';
 import type { MessageReceiver, MessageShape, MessageWay, PeerConnection, Traffic } from '../../src/contract.ts';
 import { type Channel, type ChannelOptions, channel, open, ring, type TypedRing } from '../../src/library/index.ts';
@@ -12,46 +12,69 @@ const DEFAULT_BYTES = 2 ** 20;
 const MAX_BYTES = 2 ** 30;
 const DEFAULT_SLOTS = 1024;
 const MIN_SLOTS = 8;
+/** A message may take an eighth of a channel. */
+const CHANNEL_BYTES_PER_MESSAGE_BYTE = 8;
 
-export const throughChannel: MessageWay = channelWay('channel', () => ({}));
-export const throughDeclaredChannel: MessageWay = channelWay('declaredChannel', ({ fields }) => ({ type: fields }));
+const WRONG_TYPE = 'does not fit the type';
+
+export const throughChannel: MessageWay = channelWay('channel', 'cannot be copied', () => ({}));
+export const throughDeclaredChannel: MessageWay = channelWay('declaredChannel', WRONG_TYPE, ({ fields }) => ({
+  type: fields,
+}));
 
 function channelWay(
   obstacle: keyof MessageShape['obstacles'],
+  refusal: string,
   declare: (shape: MessageShape) => ChannelOptions,
 ): MessageWay {
   const optionsFor = (traffic: Traffic): ChannelOptions => {
-    const { shape } = traffic;
-    const wantedBytes = Math.max(shape.channelBytes, powerOfTwo(messagesToHold(traffic) * shape.meanBytes));
-    const capacity = Math.min(wantedBytes, MAX_BYTES);
-    return { ...declare(shape), ...(capacity > DEFAULT_BYTES && { capacity }), ...producersOption(traffic) };
+    const capacity = channelCapacity(traffic);
+    return { ...declare(traffic.shape), ...(capacity > DEFAULT_BYTES && { capacity }), ...commonOptions(traffic) };
   };
   return {
     obstacle,
+    takesMaxDelay: true,
     connect: (traffic) => shareWithAll(traffic, () => channel(optionsFor(traffic))),
     openSender(connection) {
       const queue = open(connection as Channel);
-      return { send: (message) => queue.send(message), sendMany: (batch) => queue.sendMany(batch) };
+      return { send: (message) => queue.sendAsync(message), sendMany: (batch) => queue.sendManyAsync(batch) };
     },
     openReceiver: (connection) => iterating(open(connection as Channel)),
     code: (traffic) => ({
       create: { name: 'channel', args: optionsCode(optionsFor(traffic)) },
-      send: (to, message) => `${to}.send(${message})`,
-      sendMany: (to) => `${to}.sendMany(batch)`,
-      receive: iterationCode,
+      send: (to, message) => `${to}.sendAsync(${message})`,
+      sendMany: (to) => `${to}.sendManyAsync(batch)`,
+      receive: (from) => iterationCode(from, traffic),
+      limits: [promiseText('channel', `is longer than ${maxMessageText(traffic)} or ${refusal}`)],
     }),
   };
 }
 
+function channelCapacity(traffic: Traffic): number {
+  const { channelBytes, meanBytes } = traffic.shape;
+  return Math.min(Math.max(channelBytes, powerOfTwo(messagesToHold(traffic) * meanBytes)), MAX_BYTES);
+}
+
+function maxMessageText(traffic: Traffic): string {
+  const kibibytes = channelCapacity(traffic) / CHANNEL_BYTES_PER_MESSAGE_BYTE / 2 ** 10;
+  return kibibytes < 2 ** 10 ? `${kibibytes} KiB` : `${kibibytes / 2 ** 10} MiB`;
+}
+
+/** @param refusal - completes "a message that". */
+function promiseText(queue: string, refusal: string): string {
+  return `Await each send: it waits while the ${queue} is full, and rejects a message that ${refusal}.`;
+}
+
 export const throughRing: MessageWay = {
   obstacle: 'ring',
+  takesMaxDelay: true,
   connect: (traffic) => shareWithAll(traffic, () => ring(ringOptions(traffic))),
   openSender(connection, shape) {
     const queue = open(connection as AnyRing);
-    const send = (message: unknown): boolean => queue.push(message);
-    if (shape.fields) return { send, sendMany: (batch) => queue.pushMany(batch) };
+    const send = (message: unknown): Promise<void> => queue.pushAsync(message);
+    if (shape.fields) return { send, sendMany: (batch) => queue.pushManyAsync(batch) };
     const Elements = arrayTypeOf(elementsName(shape)) as unknown as new (batch: unknown[]) => ArrayLike<unknown>;
-    return { send, sendMany: (batch) => queue.pushMany(new Elements(batch)) };
+    return { send, sendMany: (batch) => queue.pushManyAsync(new Elements(batch)) };
   },
   openReceiver(connection, { blockLength }) {
     const queue = open(connection as AnyRing);
@@ -65,11 +88,13 @@ export const throughRing: MessageWay = {
   code(traffic) {
     const { shape } = traffic;
     const batch = shape.fields ? 'batch' : `new ${elementsName(shape)}(batch)`;
+    const conversion = `${batch} converts a number that does not fit without an error.`;
     return {
       create: { name: 'ring', args: optionsCode(ringOptions(traffic)) },
-      send: (to, message) => `${to}.push(${message})`,
-      sendMany: (to) => `${to}.pushMany(${batch})`,
-      receive: shape.blockLength === undefined ? iterationCode : inPlaceCode,
+      send: (to, message) => `${to}.pushAsync(${message})`,
+      sendMany: (to) => `${to}.pushManyAsync(${batch})`,
+      receive: (from) => (shape.blockLength === undefined ? iterationCode(from, traffic) : inPlaceCode(from)),
+      limits: [promiseText('ring', WRONG_TYPE), ...(traffic.isBatched && !shape.fields ? [conversion] : [])],
     };
   },
 };
@@ -84,7 +109,7 @@ function ringOptions(traffic: Traffic): object {
     ...(type && { type }),
     ...(blockLength && { blockLength }),
     ...(exceedsDefault && { capacity }),
-    ...producersOption(traffic),
+    ...commonOptions(traffic),
   };
 }
 
@@ -101,8 +126,8 @@ function powerOfTwo(atLeast: number): number {
   return 2 ** Math.ceil(Math.log2(atLeast));
 }
 
-function producersOption({ producers }: Traffic): { producers?: number } {
-  return producers > 1 ? { producers } : {};
+function commonOptions({ producers, maxDelayMs }: Traffic): { producers?: number; maxDelayMs?: number } {
+  return { ...(producers > 1 && { producers }), ...(maxDelayMs > 0 && { maxDelayMs }) };
 }
 
 function shareWithAll({ producers }: Traffic, create: () => object): PeerConnection[] {
@@ -111,7 +136,12 @@ function shareWithAll({ producers }: Traffic, create: () => object): PeerConnect
   return Array.from({ length: producers + 1 }, () => ({ connection }));
 }
 
-function iterating(queue: AsyncIterable<unknown> & { batches(): AsyncIterable<ArrayLike<unknown>> }): MessageReceiver {
+interface Iterated extends AsyncIterable<unknown> {
+  readonly size: number;
+  batches(): AsyncIterable<ArrayLike<unknown>>;
+}
+
+function iterating(queue: Iterated): MessageReceiver {
   return {
     async listen(onMessage) {
       for await (const message of queue) if (!onMessage(message)) return;
@@ -119,10 +149,11 @@ function iterating(queue: AsyncIterable<unknown> & { batches(): AsyncIterable<Ar
     async listenForBatches(onBatch) {
       for await (const batch of queue.batches()) if (!onBatch(batch)) return;
     },
+    hasSurplus: () => queue.size > 0,
   };
 }
 
-function iterationCode(from: string, isBatched: boolean): string {
+function iterationCode(from: string, { isBatched }: Traffic): string {
   return isBatched
     ? `for await (const batch of ${from}.batches()) batch.forEach(handle);`
     : `for await (const message of ${from}) handle(message);`;

@@ -18,11 +18,10 @@ const MAX_ROUND = 64;
 const STOCK = { maxBytes: 2 ** 25, maxMessages: 2 ** 14 };
 const stock: unknown[][] = [];
 
-export function produce(words: Words, control: Words, mine: Words, self: i32): void {
+export async function produce(words: Words, control: Words, mine: Words, self: i32): Promise<void> {
   const { outbox, way, shape } = end;
-  const isBatched = mine[BATCH] > 1; // plain: own words, as below
   const round = roundLength(mine);
-  const maxInFlight = Math.max(usualInFlight(), IN_FLIGHT.minRounds * round * mine[PRODUCERS]);
+  const maxInFlight = Math.max(usualInFlight(), IN_FLIGHT.minRounds * round * mine[PRODUCERS]); // plain: own words
   let sent: i32 = 0;
   for (let isLast = false; !isLast; ) {
     const messages = way.takesBuffers
@@ -33,7 +32,7 @@ export function produce(words: Words, control: Words, mine: Words, self: i32): v
     sent += round;
     if (isLast) announce(words, control, mine, sent);
     if (way.isUnbounded) awaitRoom(words, mine, round, maxInFlight);
-    outbox.send(messages, isBatched);
+    await outbox.sendInTurn(messages);
   }
 }
 
@@ -55,9 +54,9 @@ function awaitRoom(words: Words, mine: Words, count: i32, maxInFlight: number): 
 
 export function consume(words: Words, control: Words, mine: Words, self: i32): Promise<void> {
   const { inbox, way } = end;
-  const producers = mine[PRODUCERS]; // plain: own words, as below
+  const producers = mine[PRODUCERS]; // plain: own words
   const receivedBefore = words[RECEIVED]; // plain: only this thread writes it
-  return inbox.listen(mine[BATCH] > 1, () => {
+  return inbox.listen(() => {
     // [relaxed] a count; pairs with awaitRoom's load
     if (way.isUnbounded) Atomics.store(words, RECEIVED, (receivedBefore + inbox.received) | 0);
     return expectsMore(words, control, producers);

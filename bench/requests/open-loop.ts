@@ -58,9 +58,9 @@ function scheduleFor({ itemsPerSecond, burstItems }: Params): Schedule {
 
 export function pace(words: Words, control: Words, mine: Words, self: i32): void {
   const burstItems = mine[BURST_ITEMS]; // plain: own words, as below
-  const { burstPeriodNs } = scheduleFor({ itemsPerSecond: mine[ITEMS_PER_SECOND], burstItems });
-  const bursts = Math.ceil((1000 * control[DURATION_US]) / burstPeriodNs); // plain: constant during a trial
-  const periodMs = burstPeriodNs / 1e6;
+  const { periodNs } = scheduleFor({ itemsPerSecond: mine[ITEMS_PER_SECOND], burstItems });
+  const bursts = Math.ceil((1000 * control[DURATION_US]) / periodNs); // plain: constant during a trial
+  const periodMs = periodNs / 1e6;
   const cpuBeforeNs = cpuOfOthersNs();
   const startMs = nowMs();
   for (let posted = 0; posted < bursts; ) {
@@ -159,7 +159,7 @@ export default {
   selves: () => [0, 0],
   sizeWords: () => LINE_WORDS,
   refuses: (_way, params) =>
-    scheduleFor(params).burstPeriodNs > MAX_BURST_PERIOD_NS
+    scheduleFor(params).periodNs > MAX_BURST_PERIOD_NS
       ? 'requests must arrive at least every 100 ms: raise itemsPerSecond, or lower burstItems'
       : null,
   async attach(way, connection) {

@@ -4,7 +4,7 @@ import type { Named } from '../../src/lab/conclude/overview.ts';
 import { asPhrase } from '../../src/lab/conclude/workload-name.ts';
 import { type Filter, type Findings, outcomeClause, pick, versus } from '../../src/lab.ts';
 import type { Change } from '../../src/results/text/outcome-clause.ts';
-import { directionBeyond, MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
+import { directionBeyond, exceedsTie } from '../../src/results/values/contest.ts';
 
 /** A finding holds in JavaScript too if its speedup there is more than a tie, and at least this share of that in WebAssembly. */
 const MIN_SHARE = 0.5;
@@ -20,7 +20,7 @@ export function remarkOnJavaScript(found: Findings, of: Filter, than: Filter, ch
   if (share === null || directionBeyond(share, 1 + found.floor) !== 'loss') return undefined;
 
   const outcome = versus(found, js, jsBaseline);
-  const holds = outcome?.kind === 'gain' && outcome.figure.estimate > MAX_TIE_RATIO && share.estimate >= MIN_SHARE;
+  const holds = outcome?.kind === 'gain' && exceedsTie(outcome.figure.estimate) && share.estimate >= MIN_SHARE;
   if (outcome === undefined || holds) return undefined;
   return outcomeClause(outcome, { ...change, setting: 'In JavaScript' });
 }

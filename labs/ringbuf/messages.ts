@@ -1,7 +1,6 @@
 /** Four messages that programs send, each passed in every way that can carry it. */
 import { EXAMPLES, type ExampleName } from '../../bench/messages/examples.ts';
 import { isBatched, loopFor, MAX_BATCHED_BYTES, obstacleFor } from '../../bench/messages/loops.ts';
-import { commandLine } from '../../src/io/command-line.ts';
 import {
   compared,
   type MeasuredFrom,
@@ -9,11 +8,9 @@ import {
   named,
   type Params,
   type Part,
-  type QuestionSpec,
   RATE,
   type RingSpec,
   type SectionSpec,
-  type SummaryRow,
   sectionFor,
   type TableSpec,
 } from '../../src/lab.ts';
@@ -33,7 +30,7 @@ interface Kind {
   readonly one: string;
 }
 
-const LOG_RECORDS: ExampleName = 'log-records';
+export const LOG_RECORDS: ExampleName = 'log-records';
 
 export const KINDS: readonly Kind[] = [
   { id: 'integers', title: 'Integers', head: 'integer', what: '32-bit integers', one: 'an integer' },
@@ -97,46 +94,46 @@ export function sectionsFor(id: string): string[] {
   return [id, `${id}-custom`];
 }
 
-export function wayName(subject: string, { fields, arrayType }: MessageShape): string {
-  return subject === 'ring()' && (fields ?? arrayType) ? 'ring({ type })' : subjectName(subject);
+/** @param params - those of a case, if the name must show its delay. */
+export function wayName(subject: string, { fields, arrayType }: MessageShape, { maxDelayNs }: Params = {}): string {
+  const hasType = subject === 'channel(type)' || (subject === 'ring()' && (fields ?? arrayType) !== undefined);
+  const options = [...(hasType ? ['type'] : []), ...(maxDelayNs > 0 ? [`maxDelayMs: ${maxDelayNs / 1e6}`] : [])];
+  if (options.length === 0) return subjectName(subject);
+  return `${subject === 'ring()' ? 'ring' : 'channel'}({ ${options.join(', ')} })`;
 }
 
-const ROWS: readonly Part[] = [
-  { name: 'postMessage', subjects: isPosted },
-  ...['channel()', 'channel(type)', 'ring()'].map((name) => ({ name: subjectName(name), subjects: named(name) })),
-];
+const POSTED: Part = { name: 'postMessage', subjects: isPosted };
 
-export const MESSAGES_TABLE: TableSpec = {
-  id: 'messages',
-  name: 'Passing a program’s messages',
+function rowOf(subject: string): Part {
+  return { name: subjectName(subject), subjects: named(subject) };
+}
+
+const AT_FULL_SPEED = {
   valuesAre: 'per second, into an event loop',
   namesBackend: true,
   quantity: RATE,
   bars: 'none',
-  rows: [
-    ...ROWS.map((row) => ({ ...row, params: { batch: 1 } })),
-    ...ROWS.map((row) => ({
-      ...row,
-      name: `${row.name}, batches of ${MESSAGE_BATCH}`,
-      params: { batch: MESSAGE_BATCH },
-    })),
-  ],
   columns: KINDS.map(({ id, head }) => ({ name: head, section: id })),
   namedParams: ['batch'],
-  note: () => `To measure your own message, use ${commandLine('lab:ringbuf', './message.js')} with your file.`,
+} as const;
+
+export const MESSAGES_TABLE: TableSpec = {
+  ...AT_FULL_SPEED,
+  id: 'messages',
+  name: 'A program’s messages at full speed',
+  params: { batch: 1 },
+  // The report's chart has declared channels, and the table adds them if they win.
+  rows: [POSTED, rowOf('channel()'), rowOf('ring()')],
   reportNote: () =>
     'The log record is nested, and has strings and an optional field. For records and buffers, ring() has a type, and its ' +
-    'consumer reads each buffer in place. postMessage sends a batch as one array, and transfers each buffer, whose creation is not counted.',
+    'consumer reads each buffer in place. postMessage transfers each buffer, whose creation is not counted.',
 };
 
-export const LOG_RECORD_FINDING: QuestionSpec = {
-  table: MESSAGES_TABLE,
-  of: { subject: 'channel()', fits: isSingleLogRecord },
-  than: { subject: 'post-message', fits: isSingleLogRecord },
-  answer: ({ statement }) =>
-    statement({ setting: 'For single log records', subject: 'channel()', than: 'postMessage' }),
+export const BATCHES_TABLE: TableSpec = {
+  ...AT_FULL_SPEED,
+  name: `Batches of ${MESSAGE_BATCH} messages at full speed`,
+  params: { batch: MESSAGE_BATCH },
+  rows: [POSTED, ...['channel()', 'channel(type)', 'ring()'].map(rowOf)],
+  isInReportOnly: () => true,
+  reportNote: () => 'postMessage sends a batch as one array.',
 };
-
-function isSingleLogRecord({ row: { cell } }: { readonly row: SummaryRow }): boolean {
-  return cell.scenario === LOG_RECORDS && !isBatched(cell.params);
-}

@@ -17,7 +17,6 @@ import { withRows } from './table-excerpt.ts';
 const OPTIONS = { columns: 80, colour: false };
 /** The textbook ring, with each of the headline's two changes, and with both. */
 const README_RINGS: readonly string[] = ['spsc-lamport', 'spsc-padded', 'spsc-cached-packed', 'spsc-cached'];
-const README_WAYS: readonly string[] = ['postMessage', 'channel()', 'ring()'];
 
 /** A lab that is made from a user's file cannot be planned again, so this has the words of the run. */
 export async function renderMessageScreen(): Promise<string> {
@@ -50,15 +49,19 @@ export function renderRingExcerpt(record: LabResult): string {
   return withMainResult([renderOverviewTable(table, OPTIONS), ...notes], record);
 }
 
-/** Returns the rows of the ring lab's second table that send one message at a time. */
+/** Returns the ring lab's tables of messages, and its finding about them. */
 export function renderMessagesExcerpt(record: LabResult): string {
-  const [{ table, notes }] = screenTables([withRows(shownTable(record, record.overview.tables[1]), README_WAYS)]);
-  const key = wrapWidth(notes.join(' '), OPTIONS.columns);
-  return ['```text', renderOverviewTable(table, OPTIONS), ...key, '```'].join('\n');
+  const [, atFullSpeed, ...others] = record.overview.tables;
+  const atRate = others.filter(({ sections }) => sections?.includes('log-rate'));
+  const tables = screenTables([atFullSpeed, ...atRate].map((table) => shownTable(record, table))).map(
+    ({ table, notes }) =>
+      [renderOverviewTable(table, OPTIONS), ...wrapWidth(notes.join(' '), OPTIONS.columns)].join('\n').trimEnd(),
+  );
+  return withMainResult([tables.join('\n\n')], record, 1);
 }
 
-function withMainResult(table: readonly string[], record: LabResult): string {
-  const [finding] = screenFindings(record.overview);
-  const reason = wrapWidth(finding.cause ?? '', OPTIONS.columns - 2).map((line) => `  ${line}`);
+function withMainResult(table: readonly string[], record: LabResult, nth: number = 0): string {
+  const finding = screenFindings(record.overview)[nth];
+  const reason = finding.cause ? wrapWidth(finding.cause, OPTIONS.columns - 2).map((line) => `  ${line}`) : [];
   return ['```text', ...table, '', ...wrapWidth(findingText(finding), OPTIONS.columns), ...reason, '```'].join('\n');
 }

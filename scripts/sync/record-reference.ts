@@ -1,7 +1,7 @@
 /** Records every lab, the suite and `bench:native` on this machine, and makes it the reference machine. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { GALLERY, REFERENCE_FILE } from '../../src/cli/lab/gallery.ts';
+import { extraRunFile, GALLERY, REFERENCE_FILE } from '../../src/cli/lab/gallery.ts';
 import { UsageError } from '../../src/cli/terminal/failure.ts';
 import { updateFile } from '../../src/io/write.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
@@ -16,6 +16,8 @@ const HEADLINE_SEEDS = ['7', '8', '9', '10', '11'];
 /** The command of docs/guide/messages.md, and its run in the machine's folder. */
 const MESSAGE_FLAGS: readonly string[] = ['docs/examples/message.js', '--param', 'itemsPerSecond=50k', ...SEED];
 export const MESSAGE_RUN: string = 'examples/message.json.gz';
+/** The sections that the lab's handout shows besides those of a default run. */
+const EXTRA_FLAGS: readonly string[] = ['--section', 'load,bursts', ...SEED];
 
 /** Each file is stored when its run ends, so that a later failure keeps it. Returns their paths. */
 export async function recordReference(machine: string): Promise<string[]> {
@@ -28,6 +30,7 @@ export async function recordReference(machine: string): Promise<string[]> {
     storeRun(`${folder}/native.json.gz`, runScript('bench:native', SEED)),
     ...(await recordHeadlineLab(folder)),
     storeRun(`${folder}/${MESSAGE_RUN}`, runScript(`lab:${HEADLINE_LAB}`, MESSAGE_FLAGS)),
+    storeRun(`${folder}/${extraRunFile(HEADLINE_LAB)}`, runScript(`lab:${HEADLINE_LAB}`, EXTRA_FLAGS)),
     ...labs.map((lab) => storeRun(`${folder}/${lab}.json.gz`, runScript(`lab:${lab}`, SEED))),
     storeRun(`${folder}/suite.json.gz`, runScript('suite', ['--label', machine, ...SEED])),
   ];

@@ -18,6 +18,8 @@ export interface MessageShape {
   readonly meanBytes: number;
   /** The mean size of the rest of the buffers behind its views, which `postMessage` copies too. Absent: there is none. */
   readonly meanSurplusBytes?: number;
+  /** Two messages have an object in common, or a view of the same memory. A batch would only refer to it. */
+  readonly reusesObject?: true;
   /** The capacity of a channel that takes the longest message. */
   readonly channelBytes: number;
   /** The `type` of a channel, if the messages are flat records. */
@@ -38,18 +40,24 @@ export interface Traffic {
   readonly producers: number;
   /** How many messages a producer sends without a pause, singly or as a batch. */
   readonly messagesInRow: number;
+  /** It sends them as one batch. */
+  readonly isBatched: boolean;
+  /** The queue's option of that name. */
+  readonly maxDelayMs: number;
 }
 
 export interface MessageSender {
-  /** Both block while a bounded queue is full. */
-  send(message: unknown): void;
-  sendMany(messages: unknown[]): void;
+  /** Neither blocks. A bounded queue returns a promise, which is pending while the queue is full. */
+  send(message: unknown): Promise<void> | void;
+  sendMany(messages: unknown[]): Promise<void> | void;
 }
 
 /** Both deliver in the event loop, until the callback returns false. */
 export interface MessageReceiver {
   listen(onMessage: (message: unknown) => boolean): Promise<void>;
   listenForBatches(onBatch: (messages: ArrayLike<unknown>) => boolean): Promise<void>;
+  /** Returns whether a message is left after the last one that was expected. It may remove that message. */
+  hasSurplus(): boolean;
 }
 
 /** The source text of what a way's sender and receiver do. */
@@ -60,7 +68,9 @@ export interface WayCode {
   /** Sends the array `batch`. */
   sendMany(to: string): string;
   /** Passes each message from `from` to `handle`. */
-  receive(from: string, isBatched: boolean): string;
+  receive(from: string): string;
+  /** What a program must know about the way, in whole sentences. */
+  readonly limits: readonly string[];
 }
 
 /** One way to pass messages, such as `postMessage` or `channel({ type })`. */
@@ -69,6 +79,8 @@ export interface MessageWay {
   readonly isUnbounded?: true;
   /** The sender loses a message's buffers, so it can send the message only once. */
   readonly takesBuffers?: true;
+  /** It has the option `maxDelayMs`, so its messages can share a wake-up without a batch. */
+  readonly takesMaxDelay?: true;
   /** The entry of a shape's `obstacles` that rules it out. Absent: it carries any message. */
   readonly obstacle?: keyof MessageShape['obstacles'];
   /** Runs on the main thread. Returns what each producer gets, and then what the consumer gets. */

@@ -9,13 +9,13 @@ import { sum } from '../stats/sum.ts';
 import { withPlace } from './error-place.ts';
 import { commonBuffers, surplusBytesOf } from './message-buffers.ts';
 import type { MessageFunction } from './message-export.ts';
+import { reusesObject } from './message-reuse.ts';
 import { declaredTypes } from './message-types.ts';
 import { thrownText } from './thrown.ts';
 
-/** More messages are inspected than sent, because a function that draws random numbers gives each producer other ones. */
+/** The producers send all of it, because a few messages would keep their keys in a channel's cache. */
 const INSPECTED = { maxCount: 10_000, maxBytes: 2 ** 26, maxMs: 1000 };
-const MAX_SENT = 1000;
-/** Messages of one size need no large sample, and a small one stays in the cache, as a new message would be. */
+/** Buffers of one size differ only in their bytes. A few of them stay in the CPU's cache, where a new one would be. */
 const OF_ONE_SIZE = { maxBytes: 2 ** 20, minCount: 4 };
 const MAX_MESSAGE_BYTES = 2 ** 24;
 /** A message may take an eighth of a channel. Twice that allows for one that is longer than all of the sample. */
@@ -53,11 +53,13 @@ export function sampleShape(message: MessageFunction): MessageShape {
   const cachedCount = Math.max(OF_ONE_SIZE.minCount, Math.floor(OF_ONE_SIZE.maxBytes / meanBytes));
   const { channelBytes, obstacle } = tryChannel(sample, maxBytes);
   const declared = declaredTypes(sample.map(({ clone }) => clone));
-  const { whyNoTransfer, ...buffers } = commonBuffers(sample.map(({ original }) => original));
+  const originals = sample.map(({ original }) => original);
+  const { whyNoTransfer, ...buffers } = commonBuffers(originals);
   return {
-    count: Math.min(MAX_SENT, sample.length, hasOneSize ? cachedCount : MAX_SENT),
+    count: hasOneSize && buffers.hasBuffer ? Math.min(sample.length, cachedCount) : sample.length,
     meanBytes,
     ...(meanSurplusBytes > 0 && { meanSurplusBytes }),
+    ...(reusesObject(originals) && { reusesObject: true }),
     channelBytes,
     ...declared,
     ...buffers,

@@ -76,4 +76,4 @@ export function statementsOf({ overview }: LabResult): string[] {
 
 /** Matches two "but" in one sentence, a clause that runs on after a caveat, a factor of 1.0 or below, and a missing value. */
 export const MALFORMED =
-  /\bbut\b(?:(?!\. ).)*\bbut\b|to decide[^)]|(?<![\d.])(?:1\.0|0\.\d+)x as|undefined|NaN|\.\.| [,.]/;
+  /\bbut\b(?:(?!\. ).)*\bbut\b|to decide[^)]|(?<![\d.])(?:1\.0|0\.\d+)x as|undefined|NaN|\.\.| [,.](?!\/)/;

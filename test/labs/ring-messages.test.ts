@@ -8,10 +8,10 @@ import { readRun } from '../../src/cli/lab/gallery.ts';
 import { differInCode, differInScenario } from '../../src/compare/shared/cases/other-code.ts';
 import { conclude } from '../../src/lab/conclude/conclude.ts';
 import type { PlannedCell } from '../../src/lab/plan/plan.ts';
-import { channel, ring } from '../../src/library/index.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { findingText } from '../../src/results/text/finding-text.ts';
 import { concludedFrom, plannedFor, sentences } from '../lab/invented-experiments.ts';
-import { withFigures } from './invented-runs.ts';
+import { subjects, withFigures } from './invented-runs.ts';
 
 const TWO_CPUS = { coresPerL3: 2 };
 
@@ -24,50 +24,82 @@ describe('the default run', async () => {
       return batch > 1 ? ns / 10 : ns;
     });
   const usual = runWith();
-  const advisedFor = ({ overview }: LabResult) => overview.choice!.sentence.split(/postMessage is as good/);
+  /** @param totalNs - the CPU times of postMessage and the channel, singly and then with a delay. */
+  function runAtRate(...totalNs: number[]): LabResult {
+    const totalOf = (name: string, { batchNs }: PlannedCell['params']) =>
+      totalNs[(name === 'channel()' ? 1 : 0) + (batchNs > 0 ? 2 : 0)];
+    const record = concludedFrom(planned, (name, { scenario, params }) =>
+      scenario.spec.isOpenLoop
+        ? { ns: 20_000, shares: [0, 1], busy: () => (totalOf(name, params) - 1000) / 20_000 }
+        : (USUAL_NS[name] ?? 2000),
+    );
+    const measured = withFigures(record, ({ scenario }) => (scenario === 'log-rate' ? { senderCpuNs: 1000 } : null));
+    return { ...measured, ...conclude(planned.lab, measured, subjects) };
+  }
+  const aboutLogs = ({ overview }: LabResult) =>
+    overview.findings.find(({ sentence }) => /log records at/.test(sentence))!;
 
-  test('has a value wherever a way can carry the message', () => {
-    const { heads, rows, isInReportOnly } = usual.overview.tables[1];
-    expect(isInReportOnly).toBeUndefined();
-    expect(heads).toEqual(['integer', '5 numbers', 'log record', '64 KiB']);
-    const filled = rows.map(({ cells }) => cells.map((id) => (id ? 'x' : '-')).join(''));
-    expect(filled).toEqual(['xxxx', 'xxxx', '-x--', 'xx-x', 'xxx-', 'xxx-', '-x--', 'xx--']);
+  test('has a value wherever a way can carry the message, and leaves the batches to the report', () => {
+    const [singles, batches] = [/^A program’s messages at full speed/, /^Batches of 50/].map(
+      (name) => usual.overview.tables.find(({ title }) => name.test(title))!,
+    );
+    expect([singles.isInReportOnly, batches.isInReportOnly]).toEqual([undefined, true]);
+    expect(singles.heads).toEqual(['integer', '5 numbers', 'log record', '64 KiB']);
+    const filled = [singles, batches].map(({ rows }) =>
+      rows.map(({ cells }) => cells.map((id) => (id ? 'x' : '-')).join('')),
+    );
+    expect(filled).toEqual([
+      ['xxxx', 'xxxx', 'xx-x'],
+      ['xxx', 'xxx', '-x-', 'xx-'],
+    ]);
     expect(usual.overview.tables[0].onScreen?.title).toContain('32-bit integers');
   });
 
   test('compares single log records with single ones, however fast the batches are', () => {
-    expect(sentences(usual).join()).toMatch(/log records, channel\(\) is 4\.0x as fast as postMessage/);
+    expect(sentences(usual).join()).toMatch(/log records at full speed, channel\(\) is 4\.0x as fast as postMessage/);
     expect(sentences(runWith({ 'log-records channel() 1': 6000 })).join()).toMatch(/log records.* 3\.0x as long/);
   });
 
-  test('advises the fastest way for each message, and says where postMessage is as good', () => {
-    expect(advisedFor(usual)).toEqual([
-      expect.stringMatching(
-        /channel\(\) for objects.* ring\(\) for 32-bit integers.* ring\({ type }\) for records.*buffers/,
-      ),
+  test('shows the CPU time of four ways at 50,000 log records per second', () => {
+    const { title, rows, isInReportOnly } = runAtRate(16_000, 17_000, 4000, 3000).overview.tables[2];
+    expect([title, isInReportOnly]).toEqual(['50,000 log records per second', undefined]);
+    expect(rows.map(({ name, values }) => [name, values[0]])).toEqual([
+      ['postMessage', '16 µs'],
+      ['channel()', '17 µs'],
+      ['postMessage in batches of 1 ms', '4.0 µs'],
+      ['channel({ maxDelayMs: 1 })', '3.0 µs'],
     ]);
-    const [uses, ties] = advisedFor(
-      runWith({
-        'small-records channel(type) 1': 50,
-        'buffers post-message-transfer 1': 90,
-        'integers post-message 50': 100,
-      }),
-    );
-    expect(uses).toMatch(/channel\({ type }\) for records/);
-    expect(uses).not.toContain('buffers');
-    expect(ties).toMatch(/for large buffers.* batches of 32-bit integers\.$/);
   });
 
-  test.for(['log-records', 'integers', 'small-records', 'buffers'])('prints code that sends %s', async (section) => {
-    const narrowed = await plannedFor(['ringbuf', '--section', section], TWO_CPUS);
-    const { code } = concludedFrom(narrowed, (name) => USUAL_NS[name] ?? 2000).overview.choice!;
-    const [, name, call] = /^import { (\w+) } from 'crosscore';\n(.*)$/.exec(code)!;
-    expect(new Function(name, `return ${call}`)(name === 'ring' ? ring : channel)).toBe(true);
+  test('states both conditions in one finding, with the cause only if the delay has removed most of the cost', () => {
+    const expected = aboutLogs(runAtRate(16_000, 16_000, 4000, 3200));
+    expect(findingText(expected)).toMatch(
+      /full speed.* 4\.0x as fast.* 50,000 .* about as high.* 5\.0x as high with postMessage/,
+    );
+    expect([expected.cause, expected.isInReportOnly]).toEqual([expect.stringContaining('waking'), undefined]);
+    const opposite = aboutLogs(runAtRate(5000, 15_000, 2000, 10_000));
+    expect(findingText(opposite)).toMatch(/3\.0x as high with channel\(\).* 2\.0x as high with channel\({ maxDelayMs/);
+    expect(opposite.cause).toBeUndefined();
+  });
+
+  test('advises no way and prints no code, but points to one’s own message', () => {
+    const { sentence, code } = usual.overview.choice!;
+    expect([sentence, code]).toEqual([expect.stringMatching(/^To measure your own.*message\.js$/), '']);
+  });
+
+  test('leaves the integers under load and in bursts to --thorough', async () => {
+    const thorough = await plannedFor(['ringbuf'], TWO_CPUS, ['--pin', 'cores', '--thorough']);
+    const [short, long] = [planned, thorough].map(({ plan }) =>
+      plan.sections.filter(({ spec }) => spec.scenario === 'load'),
+    );
+    expect([short.length, long.length]).toEqual([0, 2]);
   });
 
   test('says of every row at a fixed load how its consumer waits', async () => {
     const thorough = await plannedFor(['ringbuf'], TWO_CPUS, ['--pin', 'cores', '--thorough']);
-    const labels = thorough.plan.cells.filter(({ scenario }) => scenario.spec.isOpenLoop).map(({ label }) => label);
+    const labels = thorough.plan.cells
+      .filter(({ scenario }) => scenario.spec.name === 'load')
+      .map(({ label }) => label);
     expect(labels).toEqual(expect.arrayContaining(['ring(), blocks its thread', 'ring(), event loop']));
     expect(labels.filter((label) => !/blocks its thread|event loop|spins|parks/.test(label!))).toEqual([]);
   });
@@ -76,7 +108,7 @@ describe('the default run', async () => {
 test('a run from before the table of messages gets today’s advice, and keeps its findings about retired sections', async () => {
   const { record } = await readRun('reports/gallery/zen5-kvm-2c/ringbuf.json.gz');
   expect(record.hasStoredText).toBeUndefined();
-  expect(record.overview.choice?.onScreen).toMatch(/integers.*channel\(\)/);
+  expect(record.overview.choice?.onScreen).toMatch(/integers.*your own message/);
   expect(record.overview.findings.map(({ section }) => section)).toEqual(
     expect.arrayContaining([...ringbuf.retiredSections]),
   );
@@ -97,8 +129,12 @@ describe('a user’s message', () => {
     `${subject} ${params.batchNs > 0 || params.batch > 1 ? 'batches' : 'single'}`;
 
   /** @param costs - the sender's and the receiver's CPU time, or nothing for a way that delivers half of the load. */
-  async function atRate(costs: Record<string, [number, number] | undefined>, ...flags: string[]): Promise<LabResult> {
-    const planned = await plan(nested, '--param', 'itemsPerSecond=50k', ...flags);
+  async function atRate(
+    costs: Record<string, [number, number] | undefined>,
+    flags: string[] = [],
+    file = nested,
+  ): Promise<LabResult> {
+    const planned = await plan(file, '--param', 'itemsPerSecond=50k', ...flags);
     const record = concludedFrom(planned, (subject, { params }) => {
       const cost = costs[keyOf({ subject, params })];
       const ns = cost ? 20_000 : 40_000;
@@ -135,8 +171,47 @@ describe('a user’s message', () => {
     ]);
     expect(headline).toMatch(/2\.0x as high with postMessage.* 1\.5x as high with postMessage/);
     expect(overview.choice?.cell).toMatch(/channel\(\).*batchNs/);
-    expect(overview.choice?.code).toContain('setTimeout(flush, 1)');
+    expect(overview.choice?.code).toMatch(/channel\({ maxDelayMs: 1 }\).*sendAsync/s);
+    expect(overview.choice?.sentence).toContain('128 KiB');
     expect(overview.choice?.alternative?.sentence).toContain('channel()');
+  });
+
+  const withBatchesAt = (ns: number): Record<string, [number, number]> => ({
+    'post-message single': [5000, 9000],
+    'channel() single': [5000, 9000],
+    'post-message batches': [ns / 2, ns / 2],
+    'channel() batches': [2000, 2000],
+  });
+
+  test('batches with a timer are advised only if they are clearly cheaper, and with their limits', async () => {
+    expect((await atRate(withBatchesAt(4000))).overview.choice?.code).toContain('maxDelayMs');
+    const { code, sentence } = (await atRate(withBatchesAt(1000))).overview.choice!;
+    expect(code).toContain('setTimeout(flush, 1)');
+    expect(sentence).toMatch(/without limit.* timer/);
+  });
+
+  test('no batch is advised for a message that reuses an object', async () => {
+    const file = fileWith('const job = {}; export const message = (i) => ({ job: Object.assign(job, { i }) });');
+    const { code, sentence } = (await atRate(withBatchesAt(1000), [], file)).overview.choice!;
+    expect([code, sentence]).toEqual([expect.stringContaining('maxDelayMs'), expect.stringContaining('reuse')]);
+    const atFullSpeed = concludedFrom(await plan(file), (_, { params }) => 1000 / params.batch);
+    expect(atFullSpeed.overview.choice?.code).toContain('const send = ');
+  });
+
+  test('a queue gets a delay instead of a timer, but sends a single burst as one batch', async () => {
+    const delaysOf = async (values: string) =>
+      (await plan(nested, '--param', values)).plan.cells.map(({ subject, params }) => [
+        subject.spec.name,
+        params.maxDelayNs,
+      ]);
+    expect((await delaysOf('itemsPerSecond=50k,batchNs=5ms')).sort()).toEqual([
+      ['channel()', 5e6],
+      ['post-message', 0],
+    ]);
+    expect((await delaysOf('itemsPerSecond=50k,burstItems=50,batchNs=1ms')).sort()).toEqual([
+      ['channel()', 0],
+      ['post-message', 0],
+    ]);
   });
 
   test('a way that falls behind is not advised, and of two that tie, the simpler is', async () => {
@@ -151,7 +226,7 @@ describe('a user’s message', () => {
       'channel() single': [3000, 1000],
       'channel() batches': [1000, 1000],
     };
-    expect((await atRate(costs, '--subjects', 'channel')).headline).toMatch(/batches.*channel\(\).* 2\.0 µs/);
+    expect((await atRate(costs, ['--subjects', 'channel'])).headline).toMatch(/channel\({ maxDelayMs: 1 }\).* 2\.0 µs/);
   });
 
   test('if no way keeps up, none is advised', async () => {

@@ -13,7 +13,8 @@ import { invent, recordOf, subjects } from './invented-runs.ts';
 import { takeawaysOf } from './outcomes.ts';
 
 function runOf(ids: readonly string[], nsOf: (cell: PlannedCell) => number): LabResult {
-  const lab = { ...ringbuf, sections: ringbuf.sections.filter(({ id }) => ids.includes(id)) };
+  const chosen = ringbuf.sections.filter(({ id }) => ids.includes(id));
+  const lab = { ...ringbuf, sections: chosen.map(({ effort: _, ...section }) => section) };
   const record = recordOf(invent(lab, { coresPerL3: 2 }), (cell) => ({ ns: nsOf(cell) }));
   return { ...record, ...conclude(lab, record, subjects) };
 }

@@ -56,6 +56,24 @@ test.for<[string, RegExp, (i: number) => unknown]>([
   expect(sampleShape(message).obstacles).toHaveProperty(way, expect.stringMatching(reason));
 });
 
+const scratch = new Uint8Array(64);
+const tags = new Set(['web']);
+
+test.for<[string, boolean, (i: number) => unknown]>([
+  ['a refilled array', true, (i) => scratch.fill(i)],
+  ['new views of a refilled array', true, (i) => ({ body: scratch.fill(i).subarray(0, 1 + (i % 8)) })],
+  ['an object deep in a map', true, (i) => ({ a: { b: { c: new Map([[i, [tags]]]) } } })],
+  ['small Buffers from Node’s pool', false, (i) => Buffer.from(`line ${i}`)],
+  ['an object that one message has twice', false, (i) => Array(2).fill({ i })],
+  ['equal strings', false, () => ({ level: 'info' })],
+])('%s: reuse is %s', ([, isReused, message]) => {
+  expect(sampleShape(message).reusesObject ?? false).toBe(isReused);
+});
+
+test('all messages are sent if their keys differ, although they have one size', () => {
+  expect(sampleShape((i) => ({ [`user ${1e6 + i}`]: 'x'.repeat(1000) })).count).toBe(10_000);
+});
+
 test('the whole buffer behind a view counts towards the size of the sample, unless it is shared', () => {
   const file = new Uint8Array(2 ** 22);
   const views = sampleShape(() => ({ head: file.subarray(0, 16), body: file.subarray(16, 64) }));
@@ -79,6 +97,6 @@ test.for<[string, (i: number) => unknown]>([
   ['array of small numbers', (i) => Array(i === 700 ? 200_000 : 1).fill(1)],
 ])('a rare long %s is sent, and fits the channel', ([, message]) => {
   const { channelBytes, count } = sampleShape(message);
-  expect(count).toBe(1000);
+  expect(count).toBe(10_000);
   expect(channel({ capacity: channelBytes }).trySend(message(700))).toBe(true);
 });

@@ -3,7 +3,9 @@ import { isBatched } from '../../../bench/messages/loops.ts';
 import { scheduleOf } from '../../../bench/messages/schedule.ts';
 import { unpaired } from '../../../src/lab/conclude/quantities.ts';
 import {
+  type Cell,
   type Findings,
+  type MessageShape,
   medianOf,
   type Params,
   paramText,
@@ -13,11 +15,15 @@ import {
   type SummaryRow,
 } from '../../../src/lab.ts';
 import type { Trial } from '../../../src/results/format/schema.ts';
-import { sectionsFor } from '../messages.ts';
+import { sectionsFor, wayName } from '../messages.ts';
 
 /** The ids of the two sections, and the names of their loops. */
 export const FULL_SPEED = 'full-speed';
 export const AT_RATE = 'fixed-rate';
+export const SECTIONS = { atRate: AT_RATE, fullSpeed: FULL_SPEED } as const;
+
+/** The shortest delay of a timer. */
+export const BATCH_NS = 1e6;
 
 /** Simpler ways come first, and are advised if they tie. */
 const WAY_ORDER: readonly string[] = ['post-message', 'post-message-transfer', 'channel()', 'channel(type)', 'ring()'];
@@ -68,13 +74,35 @@ export function workloadsIn(found: Findings, id: string): Workload[] {
   return [...Map.groupBy(ordered, nameOf)].map(([name, cases]) => ({ name, cases }));
 }
 
-export function formName(params: Params): string {
+/** Returns `channel({ maxDelayMs: 1 })`, or `postMessage in batches of 1 ms`. */
+export function caseName({ subject, params }: Pick<Cell, 'subject' | 'params'>, shape: MessageShape): string {
+  const way = wayName(subject, shape, params);
+  return isBatched(params) ? `${way} ${formName(params)}` : way;
+}
+
+/** Names the cases that are compared with each other, because their messages may wait equally long. */
+export function conditionName(params: Params): string {
+  return isDelayed(params) ? `with a delay of up to ${paramValue('batchNs', params.batchNs)}` : formName(params);
+}
+
+/** Returns the name of a case among the others of its condition. */
+export function rowName({ subject, params }: Pick<Cell, 'subject' | 'params'>, shape: MessageShape): string {
+  const way = wayName(subject, shape, params);
+  return collectsByTimer(params) ? `${way} in batches` : way;
+}
+
+function formName(params: Params): string {
   if (!isBatched(params)) return 'one at a time';
   if ('batch' in params) return `in batches of ${params.batch}`;
   return collectsByTimer(params) ? `in batches of ${paramValue('batchNs', params.batchNs)}` : 'in one batch per burst';
 }
 
+/** Returns whether a message waits for later ones, in a batch or in a queue. */
+export function isDelayed(params: Params): boolean {
+  return params.maxDelayNs > 0 || collectsByTimer(params);
+}
+
 /** Returns whether a batch has messages that are due at different times. */
 export function collectsByTimer(params: Params): boolean {
-  return params.batchNs > 0 && scheduleOf(params).messagesInRow > params.burstItems;
+  return params.batchNs > 0 && scheduleOf(params).hasTimer;
 }

@@ -10,13 +10,12 @@ import {
   sectionFor,
 } from '../../../src/lab.ts';
 import { subjectName } from '../../../src/results/text/subject-name.ts';
-import { MESSAGE_BATCH, singlyAndInBatches, wayName } from '../messages.ts';
-import { adviceOnOwnMessage, overPostMessage } from './advice.ts';
-import { AT_RATE, FULL_SPEED, formName } from './cases.ts';
+import { MESSAGE_BATCH, singlyAndInBatches } from '../messages.ts';
+import { adviceOnOwnMessage } from './advice.ts';
+import { AT_RATE, BATCH_NS, caseName, FULL_SPEED, SECTIONS } from './cases.ts';
+import { overPostMessage } from './comparison.ts';
 import { tablesFor } from './tables.ts';
 
-/** The shortest delay of a timer. */
-const BATCH_NS = 1e6;
 /** Garbage collection is a part of a message's cost, and a shorter trial may have none. */
 const TRIAL_MS = 250;
 
@@ -29,9 +28,9 @@ export async function ownMessageLab({ name, prepared, hash, shape, ways, named }
   const measured = named ?? carriers.map(({ spec }) => spec.name);
   const common = {
     subjects: (way: RingSpec): boolean => measured.includes(way.name),
-    label: (params, way) => `${wayName(way.name, shape)}, ${formName(params)}`,
+    label: (params, way) => caseName({ subject: way.name, params }, shape),
   } satisfies Partial<SectionFor<'ring'>>;
-  const takeaways = [overPostMessage(shape)];
+  const takeaways = [overPostMessage(shape, SECTIONS)];
   return {
     name: 'own-message',
     title: name,

@@ -14,8 +14,17 @@ import {
 } from '../../../src/lab.ts';
 import { isSaturated } from '../../../src/results/caveats/saturation.ts';
 import { typicalP99 } from '../../../src/results/caveats/tail.ts';
-import { sectionsFor, wayName } from '../messages.ts';
-import { AT_RATE, FULL_SPEED, formName, RECEIVER_CPU, SENDER_CPU, TOTAL_CPU, workloadsIn } from './cases.ts';
+import { sectionsFor } from '../messages.ts';
+import {
+  AT_RATE,
+  conditionName,
+  FULL_SPEED,
+  RECEIVER_CPU,
+  rowName,
+  SENDER_CPU,
+  TOTAL_CPU,
+  workloadsIn,
+} from './cases.ts';
 
 /** Both are those of the median trial, as in the report's chart. */
 export const MEDIAN_LATENCY: Quantity = medianOf('median-latency', 'ns', ({ value }) => value ?? Number.NaN);
@@ -28,7 +37,10 @@ export const P99_LATENCY: Quantity = {
 
 /** @param notes - sentences about the message, such as which ways cannot carry it. */
 export function tablesFor(file: string, shape: MessageShape, notes: readonly string[]): TableSpec[] {
-  const common = { namesBackend: true, namedParams: ['batch', 'batchNs', 'itemsPerSecond', 'burstItems'] } as const;
+  const common = {
+    namesBackend: true,
+    namedParams: ['batch', 'batchNs', 'maxDelayNs', 'itemsPerSecond', 'burstItems'],
+  } as const;
   return [
     {
       ...common,
@@ -46,7 +58,7 @@ export function tablesFor(file: string, shape: MessageShape, notes: readonly str
       bars: 'none',
       note: (found) => [...notes, ...spacingNote(found)].join(' ') || undefined,
       reportNote: () =>
-        'The sender’s CPU time is that of its calls to send, without creating the messages. The receiver’s includes waking up. ' +
+        'The sender’s CPU time is that of its calls to send and of a batch’s timer, without creating the messages. The receiver’s includes waking up. ' +
         'Latency counts from when a message was due.',
     },
     {
@@ -84,8 +96,8 @@ function spacingNote({ record }: Findings): string[] {
 function rowsOf(found: Findings, section: string, shape: MessageShape): Part[] {
   return workloadsIn(found, section).flatMap(({ name, cases }) =>
     cases.map(({ cell }) => ({
-      name: wayName(cell.subject, shape),
-      group: [name, formName(cell.params)].filter(Boolean).join(', '),
+      name: rowName(cell, shape),
+      group: [name, conditionName(cell.params)].filter(Boolean).join(', '),
       where: (row: SummaryRow) => row.cell.id === cell.id,
     })),
   );

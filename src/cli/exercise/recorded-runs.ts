@@ -8,7 +8,7 @@ import { readText } from '../../io/user-file.ts';
 import { shareable } from '../../report/page/shareable.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { hasLabRun, readLabRun } from '../lab/gallery.ts';
+import { hasLabRun, readExtraRun, readLabRun } from '../lab/gallery.ts';
 import { fromCaller, REPORTS } from '../terminal/caller-folder.ts';
 import { UsageError } from '../terminal/failure.ts';
 
@@ -16,7 +16,8 @@ export async function recordedRuns(lab: string): Promise<RecordedRuns> {
   const references = figureReferences(readText((await questionsOf(lab)).handout));
   const real = await runOf(lab, 'real');
   const needsSimulation = references.some(({ isSimulated }) => isSimulated);
-  return { real, simulated: needsSimulation ? await runOf(lab, 'simulated') : null };
+  const extra = references.some(({ isExtra }) => isExtra) ? await readExtraRun(lab) : null;
+  return { real, simulated: needsSimulation ? await runOf(lab, 'simulated') : null, extra: extra ?? real };
 }
 
 /** The gallery has no run of a teacher's own lab, so the page shows the newest complete one in reports/. */

@@ -74,6 +74,16 @@ export async function readLabRun(lab: string, kind: 'real' | 'simulated'): Promi
   return (await readRun(path)).record;
 }
 
+/** Returns the reference machine's run of the sections that a lab's handout shows, but that its default run lacks. */
+export async function readExtraRun(lab: string): Promise<LabResult | null> {
+  const path = `${referenceFolder()}/${extraRunFile(lab)}`;
+  return existsSync(join(PROJECT, path)) ? (await readRun(path)).record : null;
+}
+
+export function extraRunFile(lab: string): string {
+  return `examples/${lab}-extra.json.gz`;
+}
+
 export function hasLabRun(lab: string, kind: 'real' | 'simulated'): boolean {
   return labRunPath(lab, kind) !== undefined;
 }

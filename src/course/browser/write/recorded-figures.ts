@@ -1,7 +1,8 @@
 /**
  * The tables and charts of recorded runs that a lab's handout asks for, in a comment such as
  * `<!-- recorded: table:costs contended/fairness flag simulated:latency/strategies -->`. These are the ids of a table of
- * the lab's screen, of a section with one of its views, and of a section that counts outcomes.
+ * the lab's screen, of a section with one of its views, and of a section that counts outcomes. `extra:` marks a section
+ * that the default run lacks.
  */
 import { type Html, html } from '../../../io/html/html.ts';
 import { ContractError, discover } from '../../../kernel/registry.ts';
@@ -24,17 +25,20 @@ import type { PageFigures } from '../data.ts';
 import { valuesTable } from './values-table.ts';
 
 const COMMENT = /<!-- recorded: (.+?) -->/g;
-const REFERENCE = /^(simulated:)?(?:table:(.+)|([^/]+)(?:\/(.+))?)$/;
+const REFERENCE = /^(simulated:|extra:)?(?:table:(.+)|([^/]+)(?:\/(.+))?)$/;
 
 export interface RecordedRuns {
   readonly real: LabResult;
   /** Shows what the real machine lacks, such as a second NUMA node. */
   readonly simulated: LabResult | null;
+  /** The same machine's run of sections that a default run lacks. Without such a run, it is `real`. */
+  readonly extra: LabResult;
 }
 
 interface Reference {
   readonly text: string;
   readonly isSimulated: boolean;
+  readonly isExtra: boolean;
   readonly table: string | undefined;
   readonly section: string | undefined;
   readonly view: string | undefined;
@@ -55,8 +59,8 @@ interface Figure {
 export function figureReferences(markdown: string): Reference[] {
   const texts = [...markdown.matchAll(COMMENT)].flatMap(([, list]) => list.split(' '));
   return texts.map((text) => {
-    const [, simulated, table, section, view] = REFERENCE.exec(text) ?? [];
-    return { text, isSimulated: simulated !== undefined, table, section, view };
+    const [, run, table, section, view] = REFERENCE.exec(text) ?? [];
+    return { text, isSimulated: run === 'simulated:', isExtra: run === 'extra:', table, section, view };
   });
 }
 
@@ -73,7 +77,7 @@ export async function recordedFigures(markdown: string, runs: RecordedRuns, pref
   const parts: Html[] = [];
   const charts: Record<string, ChartSpec> = {};
   for (const [index, reference] of references.entries()) {
-    const record = reference.isSimulated ? runs.simulated : runs.real;
+    const record = recordFor(reference, runs);
     const { section, isSimulated } = reference;
     const first = references.find((other) => other.section === section && other.isSimulated === isSimulated);
     const slot = { id: `${prefix}-${index}`, heading, isFirstOfSection: first === reference };
@@ -87,6 +91,11 @@ export async function recordedFigures(markdown: string, runs: RecordedRuns, pref
     Object.assign(charts, figure.charts);
   }
   return { html: html`${parts}`.text, charts };
+}
+
+function recordFor({ isSimulated, isExtra }: Reference, runs: RecordedRuns): LabResult | null {
+  if (isSimulated) return runs.simulated;
+  return isExtra ? runs.extra : runs.real;
 }
 
 export async function findingsIn(record: LabResult): Promise<Findings> {

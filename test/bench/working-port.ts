@@ -1,4 +1,4 @@
-/** A port that changes single objects, works for a known time on single numbers, and reverses batches. */
+/** A port that works for a known time in each send. */
 import { posted } from '../../bench/messages/posted.ts';
 import port from '../../bench/peers/post-message.ts';
 import type { RingSpec } from '../../src/contract.ts';
@@ -11,18 +11,17 @@ const clockNs = (): number => cpuNs() ?? 1e6 * performance.now();
 
 export default {
   ...port,
-  name: 'odd-port',
+  name: 'working-port',
   messages: {
     ...posted,
     openSender(connection, shape) {
       const { send, sendMany } = posted.openSender(connection, shape);
       return {
         send(message) {
-          if (typeof message === 'object') return send({ ...message, level: 'warn' });
           for (const endNs = clockNs() + SEND_CPU_NS; clockNs() < endNs; );
           send(message);
         },
-        sendMany: (batch) => sendMany(batch.toReversed()),
+        sendMany,
       };
     },
   },

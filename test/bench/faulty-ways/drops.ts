@@ -1,0 +1,4 @@
+import port from '../../../bench/peers/post-message.ts';
+import { faulty } from './_faulty.ts';
+
+export default faulty(port, (message, nth) => (nth === 3 ? [] : [message]));
