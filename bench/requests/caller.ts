@@ -33,10 +33,10 @@ export class Caller {
 
   static async open(way: RequestWay, settings: CallerSettings): Promise<Caller> {
     const { prepared, shape, workers, maxInFlight } = settings;
-    const { isAsync, varies } = settings.reply;
+    const { varies } = settings.reply;
     const { message, reply } = (await loadInWorker(prepared)).exports as UserExports;
     const messages = Array.from({ length: shape.count }, (_, i) => message(i));
-    const request = await startProgram(way, prepared, { workers, isAsync });
+    const request = await startProgram(way, prepared, workers);
     // Workers start on demand, which must not happen in a trial.
     await Promise.all(Array.from({ length: workers }, () => request(messages[0])));
     const caller = new Caller(request, messages, new ReplyCheck(reply, varies), new Window(workers, maxInFlight));

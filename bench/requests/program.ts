@@ -6,7 +6,6 @@ import { usedSources } from '../../src/kernel/loader/hooks.mjs';
 import type { Prepared } from '../../src/user-modules/prepare.ts';
 
 export type Request = (message: unknown) => Promise<unknown>;
-type Options = Pick<ProgramSettings, 'workers' | 'isAsync'>;
 
 const SERVED = new URL('./served.mjs', import.meta.url);
 const LIBRARY = moduleUrl(new URL('../../src/library/index.ts', import.meta.url));
@@ -14,10 +13,10 @@ const MAIN_FILE = 'requests-main.mjs';
 const WORKER_FILE = 'requests-worker.mjs';
 
 /** Runs the way's program in this thread, and returns its function `request`. */
-export async function startProgram(way: RequestWay, file: Prepared, options: Options): Promise<Request> {
+export async function startProgram(way: RequestWay, file: Prepared, workers: number): Promise<Request> {
   setEnvironmentData('crosscore.requests', { file, sources: usedSources() }); // for served.mjs
   const settings: ProgramSettings = {
-    ...options,
+    workers,
     replyFile: literal(SERVED.href),
     workerFile: '',
     packageNamed: (name) => literal(name === 'crosscore' ? LIBRARY.href : import.meta.resolve(name)),
@@ -31,9 +30,9 @@ export async function startProgram(way: RequestWay, file: Prepared, options: Opt
  *
  * @param fileName - of the user's file, with its extension.
  */
-export function printedProgram(way: RequestWay, fileName: string, options: Options): string {
+export function printedProgram(way: RequestWay, fileName: string, workers: number): string {
   const replyFile = literal(`./${fileName.replace(/[%#?\\\t\n\r]/g, encodeURIComponent)}`);
-  const settings = { ...options, replyFile, workerFile: literal(`./${WORKER_FILE}`), packageNamed: literal };
+  const settings = { workers, replyFile, workerFile: literal(`./${WORKER_FILE}`), packageNamed: literal };
   const worker = way.workerSource?.(settings);
   return [
     `// ${MAIN_FILE}, beside your file`,

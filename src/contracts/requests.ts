@@ -11,7 +11,6 @@ export interface ReplyShape {
 
 export interface ProgramSettings {
   readonly workers: number;
-  readonly isAsync: boolean;
   /** The program's imports, as string literals: the file that exports `reply`, the worker's file, and a package. */
   readonly replyFile: string;
   readonly workerFile: string;

@@ -45,7 +45,7 @@ function install(way: RequestWay, workers: number, isAsync: boolean): string {
   }
   const reply = `export ${isAsync ? 'async ' : ''}function reply(message) ${BODY}`;
   writeFileSync(join(project, FILE), `export const message = (i) => i;\n${reply}`);
-  const names = printedProgram(way, FILE, { workers, isAsync })
+  const names = printedProgram(way, FILE, workers)
     .split(/^(?=\/\/ \S+\.mjs)/m)
     .map((text) => {
       const path = join(project, /[\w-]+\.mjs/.exec(text)![0]);

@@ -33,7 +33,7 @@ export function adviceOnRequests(found: Findings, { name, reply }: RequestFile):
   return {
     sentence: [advice, ...way.limits(reply), ...elsewhere].join(' '),
     cell: best.cell.id,
-    code: printedProgram(way, name, { workers: best.cell.params.workers, isAsync: reply.isAsync }),
+    code: printedProgram(way, name, best.cell.params.workers),
     table: 0,
   };
 }
