@@ -1,5 +1,5 @@
 /** The examples of the manual, from the command to the report and a comparison of two machines. */
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ended, start } from '../cli/lab-process.ts';
@@ -22,7 +22,10 @@ test.for([
   expect(await succeeds('lab:ringbuf', 'docs/examples/request.js', '--quick', '--out', out, ...flags)).toMatch(WAYS);
   const saved = readdirSync(join(out, 'own-request')).find((file) => file.endsWith('.json'))!;
   const own = join(out, 'own-request', saved);
-  expect(await succeeds('report', own)).toMatch(WAYS);
+  const page = own.replace(/json$/, 'html');
+  rmSync(page);
+  await succeeds('report', own);
+  expect(readFileSync(page, 'utf8')).toMatch(WAYS);
 
   const record = JSON.parse(readFileSync(own, 'utf8'));
   record.runId = record.runId.replace(/.$/, (last: string) => (last === '0' ? '1' : '0'));
