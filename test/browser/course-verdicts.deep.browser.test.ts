@@ -6,6 +6,7 @@ import { beforeAll, expect, test } from 'vitest';
 import type { RungResult } from '../../src/course/climb.ts';
 import { type FoundExercise, findExercises, withStages } from '../../src/course/find.ts';
 import { judgeFile } from '../../src/course/judge-file.ts';
+import { stageOf } from '../../src/course/parts.ts';
 import { solvedStub, stubOf } from '../../src/course/stub.ts';
 import { exerciseOf } from '../course/variants.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
@@ -13,7 +14,6 @@ import { goTo, grade, LONG, PASS_ON, tokenRing, writeCourse } from './course-pag
 import { describeInBrowser } from './pages.ts';
 
 const exercises = await findExercises();
-const WORDS = { pass: 'passed', fail: 'failed', unknown: 'inconclusive' };
 
 /** Returns the command's results, after checking that the page has the same for each stage that it is meant to run. */
 async function compare(
@@ -29,7 +29,7 @@ async function compare(
   const expected = found.exercise.rungs.map(({ name, needs }) => {
     const result = results.find(({ rung, trials }) => rung === name && trials > 0);
     if (needs) return 'needs Node.js';
-    return result ? WORDS[result.outcome.verdict] : 'not tried';
+    return result ? stageOf(found.exercise.parts, result).status : 'not tried';
   });
   expect(await page.locator('.rungs em').allTextContents(), String(verdict)).toEqual(expected);
   return [results.at(-1), verdict];

@@ -63,16 +63,33 @@ export function findingsTable(findings: readonly ComparedFinding[], comparison: 
     values: largest.map((side, at) => largestValue(side, findings[at], comparison)),
   };
   const backend = mainBackend(factors.map((factor) => factor?.backend));
-  const marks = factors.some((factor) => factor?.verdict === 'unclear') ? ['? marks an inconclusive result.'] : [];
   return tableFromColumns(
     `Conclusions, with the factor N on each machine${backend ? `, in ${BACKEND_NAMES[backend]}` : ''}`,
     findings.map((finding) => ({ name: findingName(finding, backend, comparison) })),
     [...sideColumns(comparison, findings, factorValue), ...(hasLargest ? [verdicts] : [])],
     {
-      notes: [...marks, ...differenceLegend(findings.map(({ differs }) => differs))],
+      notes: [...unclearNotes(factors), ...differenceLegend(findings.map(({ differs }) => differs))],
       background: hasLargest ? [CLEARLY_LARGER] : [],
     },
   );
+}
+
+/** The factor of one finding, with a row for each machine. */
+export function factorTable(finding: ComparedFinding, titles: readonly string[]): ShownTable {
+  const values = titles.map((_, side) => factorValue(finding, side));
+  const backend = mainBackend(finding.factors.map((factor) => factor?.backend));
+  const threads = new Set(finding.factors.flatMap((factor) => factor?.threads ?? []));
+  const names = titles.map((title, side) => {
+    const factor = finding.factors[side];
+    const name = factor && threads.size > 1 ? `${title} (${counted(factor.threads, 'thread')})` : title;
+    return { name: withOtherBackend(name, factor?.backend, backend) };
+  });
+  const head = `N${backend ? ` in ${BACKEND_NAMES[backend]}` : ''}`;
+  return tableFromColumns(finding.sentence, names, [{ head, values }], { notes: unclearNotes(finding.factors) });
+}
+
+function unclearNotes(factors: ComparedFinding['factors']): string[] {
+  return factors.some((factor) => factor?.verdict === 'unclear') ? ['? marks an inconclusive result.'] : [];
 }
 
 export function casesBehind(findings: readonly ComparedFinding[]): Occurrence[] {

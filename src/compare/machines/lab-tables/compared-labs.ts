@@ -5,6 +5,7 @@ import { listed } from '../../../io/counted.ts';
 import { isFaulty } from '../../../lab/conclude/experiment/failures.ts';
 import { isSimulated } from '../../../results/caveats/model-error.ts';
 import { subjectName } from '../../../results/text/subject-name.ts';
+import type { ShownTable } from '../../../results/values/shown-table.ts';
 import type { Machine } from '../../collect/collection.ts';
 import { matchSides, recordsByLab } from '../../shared/cases/match-cells.ts';
 import { byStart } from '../../shared/runs/by-start.ts';
@@ -13,7 +14,7 @@ import { labLabel } from '../../shared/runs/lab-label.ts';
 import type { Side } from '../../shared/runs/read-sides.ts';
 import type { LabComparison } from '../../shared/schema.ts';
 import { referenceSideOf } from '../../shared/tables/speed-table.ts';
-import { findingSummary } from '../findings.ts';
+import { factorTable, findingSummary } from '../findings.ts';
 import type { ComparedLab } from '../layouts.ts';
 import { winnerSentences } from '../strategy-words.ts';
 import { bestStrategies } from './best-strategies.ts';
@@ -61,8 +62,15 @@ export async function comparedLabs(sides: readonly Side[], comparison: LabCompar
   return compared;
 }
 
-/** If the best strategy differs, `hasChange` is set and the first sentence says so. */
-export type CollectedLabs = Map<string, { readonly sentences: readonly string[]; readonly hasChange: boolean }>;
+interface CollectedLab {
+  readonly sentences: readonly string[];
+  /** The best strategy differs between the machines, and the first sentence says so. */
+  readonly hasChange: boolean;
+  /** Each machine's factor in the lab's main finding. */
+  readonly factors: ShownTable | undefined;
+}
+
+export type CollectedLabs = Map<string, CollectedLab>;
 
 /** Returns the same findings and winners for a collection, by lab. */
 export async function collectedFindings(machines: readonly Machine[], signal: AbortSignal): Promise<CollectedLabs> {
@@ -82,9 +90,11 @@ export async function collectedFindings(machines: readonly Machine[], signal: Ab
     const workloads = bestStrategies(grids, context);
     const changed = workloads.filter(({ verdict }) => verdict === 'differs');
     const others = workloads.filter((own) => !changed.includes(own));
-    const findings = joinedFindings(grids, context).map((finding) => findingSummary(finding, titles));
+    const joined = joinedFindings(grids, context);
+    const findings = joined.map((finding) => findingSummary(finding, titles));
     const sentences = [...winnerSentences(changed, titles), ...findings, ...winnerSentences(others, titles)];
-    byLab.set(lab, { sentences: sentences.filter(Boolean), hasChange: changed.length > 0 });
+    const factors = joined.length > 0 ? factorTable(joined[0], titles) : undefined;
+    byLab.set(lab, { sentences: sentences.filter(Boolean), hasChange: changed.length > 0, factors });
   }
   return byLab;
 }
