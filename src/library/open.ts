@@ -62,7 +62,7 @@ export function open<T extends object>(data: T, algorithm?: SubjectSpec): T {
       ? ' A thread of a pool gets such an object in an argument or from pool({ workerData }). Keep its functions and the code of other workers in separate files.'
       : '';
   throw typeError(
-    `Expected an object created by ${Object.keys(HANDLES).join(', ')}, or an array or object that contains one, found ${found(data)}.${poolAdvice}`,
+    `Expected an object created by ${Object.keys(HANDLES).join(', ')}, or an array or object that has one directly inside it, found ${found(data)}.${poolAdvice}`,
   );
 }
 

@@ -162,6 +162,18 @@ test('after a full queue, the receiver waits as usual for a while', async () => 
   expect(await fourth).toBeUndefined();
 });
 
+test('a receiver that has been away for longer than the delay gets the next item at once', async () => {
+  const numbers = emptied(ring({ maxDelayMs: HOUR_MS }));
+  const clock = vi.spyOn(process, 'uptime').mockReturnValue(process.uptime() + (2 * HOUR_MS) / 1000);
+  const taken = numbers.popAsync();
+  await turn();
+  await turn();
+  clock.mockRestore();
+  expect([isAwaited(numbers.control, OVERDUE), isAwaited(numbers.control, READY)]).toEqual([false, true]);
+  numbers.push(1);
+  expect(await taken).toBe(1);
+});
+
 test('a producer that finds no slot to reserve ends the delay of peekAsync', async () => {
   const blocks = ring({ type: Uint8Array, blockLength: 1, capacity: 2, maxDelayMs: HOUR_MS });
   blocks.push(Uint8Array.of(9));

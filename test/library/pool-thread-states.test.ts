@@ -26,6 +26,7 @@ const TASKS = `data:text/javascript,${encodeURIComponent(`import { threadId } fr
     hold(words);
     if (fails) throw new Error('no set-up');
   }
+  export const exitLater = (words) => void setInterval(() => Atomics.load(words, ${GATE}) && process.exit(3), 5);
   export const exit = () => process.exit();
   export function stream() {
     const rows = new ReadableStream();
@@ -189,6 +190,17 @@ test('a module with an interval keeps its one thread, however often that times o
     await sleep(round % 3);
   }
   expect(workers).toHaveLength(1);
+});
+
+test('a thread that calls process.exit() after its idle timeout causes the usual warning', async () => {
+  const rig = await createRig();
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  await rig.tasks.run('exitLater', rig.words);
+  vi.advanceTimersByTime(IDLE_MS);
+  expect(rig.watched.state).toBe('timed-out');
+  rig.release();
+  await once(rig.workers[0], 'exit');
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('exit code 3'));
 });
 
 test('calls that race with the end of a thread all run, and never on two threads at a time', async () => {

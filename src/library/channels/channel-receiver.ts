@@ -91,7 +91,7 @@ export class Receiver {
     try {
       const payload = calls.peekRecord(this.at, this.controlAt);
       if (payload < 0) return undefined;
-      delay.hasReceived = true;
+      delay.received();
       return read.call(this, payload, argument);
     } finally {
       control[record] = 0; // plain: as above

@@ -450,6 +450,7 @@ export class PoolThread {
   /** Fails the task that the thread was running, and returns those for other threads. */
   #exited(code: number, error: unknown): Task[] {
     const cause = error ?? codedError('ERR_CROSSCORE_THREAD_ENDED', `its thread ended with exit code ${code}`);
+    const hasQuitWhileIdle = this.state === 'timed-out' && code !== 0 && !this.#end.loss;
     this.#beginEnding();
     while (this.hasReply) this.receive(); // the `exit` event may arrive before the thread's last replies
     this.idleTimer.reset();
@@ -466,7 +467,7 @@ export class PoolThread {
     const failed = this.#sent.find((task) => task) ?? (losesFirst ? unstarted.shift() : undefined);
     const item = this.#status[ITEM]; // plain: the thread has ended
     if (failed) failed.fail('ERR_CROSSCORE_THREAD_ENDED', cause, item === 0 ? undefined : `item ${item - 1}`);
-    else if (!this.#end.wasAsked || error !== undefined)
+    else if (!this.#end.wasAsked || hasQuitWhileIdle || error !== undefined)
       process.emitWarning(`A thread of the pool has ended after its work: ${describe(cause)}`);
     if (failed || !this.#hasReplied || this.#isTerminated) return unstarted;
     const loss = error === undefined ? this.#end.loss : crashedAfterWork('pool', { cause });

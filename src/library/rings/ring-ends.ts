@@ -182,7 +182,7 @@ export class Consumer extends RingEnd {
     if (this.self < 0) this.enter();
     const result = this.calls.pop(this.at, this.controlAt, this.self, this.stageAt);
     if (result !== 2 && this.#finish(result) === 0) return undefined; // 2: as in push
-    this.delay.hasReceived = true;
+    this.delay.received();
     return this.stage[0]; // plain: this thread's own
   }
 
@@ -197,7 +197,7 @@ export class Consumer extends RingEnd {
       : endPop(control, isSealed(control) ? 0 : this.ring.popMany(this.words, self, into, 0, count));
     control[this.line + IN_CALL] = 0; // plain: as above
     const popped = this.#finish(result);
-    if (popped > 0) this.delay.hasReceived = true;
+    if (popped > 0) this.delay.received();
     if (isStaged) copyWords(into, 0, this.stage, 0, popped);
     return popped;
   }

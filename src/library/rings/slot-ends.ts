@@ -251,7 +251,7 @@ export class SlotConsumer extends SlotEnd {
   release(count: i32): void {
     this.position = (this.position + count) | 0;
     const result = this.calls.release(this.at, this.controlAt, this.position);
-    this.delay.hasReceived = true;
+    this.delay.received();
     this.endClaim();
     if ((result & FOLLOW_UP) !== 0) signal(this.control, ROOM);
   }

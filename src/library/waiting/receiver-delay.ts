@@ -23,9 +23,10 @@ export class ReceiverDelay implements Backoff {
   declare private readonly control: Words;
   declare readonly durationMs: number;
   readonly event: i32 = OVERDUE;
-  /** Whether this thread has received anything since its last delay began. Receivers set it themselves. */
-  hasReceived = false;
   readonly #isOpenAndEmpty: () => boolean;
+  /** Whether this thread has received anything since its last delay began, and when it first did. */
+  #hasReceived = false;
+  #receivedAtMs = 0;
   #beganAtMs = 0;
   #retryAtMs = 0;
 
@@ -46,7 +47,7 @@ export class ReceiverDelay implements Backoff {
     const epoch = prepare(this.control, OVERDUE, SHARED);
     // An attempt can fail at a full or closed queue while another thread is in its call. That thread signals only READY.
     if (!this.#isOpenAndEmpty()) return undefined;
-    this.hasReceived = false;
+    this.#hasReceived = false;
     this.#beganAtMs = nowMs();
     return epoch;
   }
@@ -55,12 +56,23 @@ export class ReceiverDelay implements Backoff {
     if (isSignalled) this.#retryAtMs = this.#beganAtMs + RETRY_MS;
   }
 
+  /** For a receiver that has taken an item. Only its first one since a delay reads the clock. */
+  received(): void {
+    if (this.#hasReceived) return;
+    this.#hasReceived = true;
+    this.#receivedAtMs = nowMs();
+  }
+
   /** For a sender that has found the queue full or has closed it: ends the delays of all receivers. */
   cutShort(): void {
     if (this.durationMs > 0) signal(this.control, OVERDUE);
   }
 
   #isDue(): boolean {
-    return this.durationMs > 0 && this.hasReceived && nowMs() >= this.#retryAtMs;
+    if (this.durationMs === 0 || !this.#hasReceived) return false;
+    const now = nowMs();
+    // A receiver that was busy for longer than a delay has now looked again, and has found nothing.
+    if (now - this.#receivedAtMs > this.durationMs) this.#hasReceived = false;
+    return this.#hasReceived && now >= this.#retryAtMs;
   }
 }
