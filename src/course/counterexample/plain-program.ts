@@ -1,17 +1,17 @@
 /** A grader's program as JSON, from which a page makes it again. The grader's functions become tables. */
 import { ANY_RESULT, type Model, type ModelCall } from '../../check/linearizable/model.ts';
-import { type Call, type Program, resultText } from '../../check/program.ts';
+import { type Call, type Program, type Region, resultText } from '../../check/program.ts';
+import type { Legend } from '../../contract.ts';
 
 export interface PlainProgram
   extends Pick<Program, 'name' | 'threads' | 'privateWords' | 'startsAfter' | 'protects' | 'promise'> {
-  readonly regions: Readonly<Record<string, { readonly initial: readonly number[]; readonly names: Names }>>;
+  readonly regions: Readonly<Record<string, Omit<Region, 'initial'> & { readonly initial: readonly number[] }>>;
   /** By `transitionKey`. The initial state is 0. `null`: results are not checked. */
   readonly transitions: Readonly<Record<string, readonly Transition[]>> | null;
   /** By `resultKey`. */
   readonly resultTexts: Readonly<Record<string, string>>;
 }
 
-type Names = Program['regions'][string]['names'];
 /** `result` is `null` if any is allowed. */
 type Transition = readonly [state: number, result: number | null, isPart: boolean];
 
@@ -30,9 +30,9 @@ export function plainProgram(program: Program, results: readonly { call: Call; r
     resultTexts[resultKey(call, result)] ??= resultText(program, call, result);
   };
   for (const { call, result } of results) describe(call, result);
-  const regions = Object.entries(program.regions).map(([region, { initial, names }]) => [
-    region,
-    { initial: [...initial], names },
+  const regions = Object.entries(program.regions).map(([name, region]) => [
+    name,
+    { initial: [...region.initial], names: region.names, legend: plainLegend(region) },
   ]);
   return {
     name,
@@ -44,6 +44,11 @@ export function plainProgram(program: Program, results: readonly { call: Call; r
     transitions: model && !model.partition ? transitionsOf(model, threads, describe) : null,
     resultTexts,
   };
+}
+
+/** A legend's functions read only constant words, so their values can take their place. */
+function plainLegend({ legend = {}, initial }: Region): Legend {
+  return JSON.parse(JSON.stringify(legend, (_, value) => (typeof value === 'function' ? value(initial) : value)));
 }
 
 export function programFrom({ regions, transitions, resultTexts, ...rest }: PlainProgram): Omit<Program, 'driver'> {
@@ -58,9 +63,9 @@ export function programFrom({ regions, transitions, resultTexts, ...rest }: Plai
         ...(isPart && { isPart }),
       })),
   };
-  const typed = Object.entries(regions).map(([region, { initial, names }]) => [
-    region,
-    { initial: Int32Array.from(initial), names },
+  const typed = Object.entries(regions).map(([name, region]) => [
+    name,
+    { ...region, initial: Int32Array.from(region.initial) },
   ]);
   return {
     ...rest,
