@@ -36,7 +36,7 @@ test.for([
   'locks --subjects tas,mcs --threads 1,2,4',
   'counters --threads 1,2,4',
   'barriers --threads 2,4',
-  'waiting --subjects futex',
+  'waiting --section wake-up',
   'speedup --threads 1,2,4',
 ])('invented: %s', async (command) => {
   const planned = await plannedFor(command.split(' '));

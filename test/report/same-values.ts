@@ -107,7 +107,7 @@ const FACTORS: Record<string, Record<string, number>> = {
   'M/s': { 'M/s': 1 },
   'k/s': { 'M/s': 1e-3 },
   '/s': { 'M/s': 1e-6 },
-  '%': { share: 0.01, '%': 1 },
+  '%': { share: 0.01, '%': 1, 'per million': 1e4 },
   x: { x: 1 },
 };
 const NUMBER = /(\d[\d,]*(?:\.\d+)?) ?([nµm]?s\b|[Mk]?\/s|%|x)?/;
