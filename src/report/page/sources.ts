@@ -31,7 +31,10 @@ export function renderTableSources(
     table.rows.flatMap((row) => row.cells),
   );
   const sections = table.sections ?? sectionsWith(record, cells);
-  const content = [renderSources(record, cells, sections, first), renderCopySteps(record, table, sections), trials];
+  // The trials of a table's only section end with the same files and command.
+  const isRepeated = sections.length === 1 && trials.length === 1;
+  const sources = !isRepeated && renderSources(record, cells, sections, first);
+  const content = [sources, trials, renderCopySteps(record, table, sections)];
   return folded(`${trials.length > 0 ? 'Trials, source' : 'Source'} code, and how to repeat or change it`, content);
 }
 

@@ -120,11 +120,11 @@ function lengthOf(share: number): string {
   return `${(100 * (share > 0 ? Math.max(MIN_BAR_SHARE, share) : 0)).toFixed(2)}%`;
 }
 
-function renderBar({ share, isCompared, label }: TableBar): Html {
+function renderBar({ share, isCompared, isFastest, label }: TableBar): Html {
   const end = lengthOf(share);
   const emphasis = isCompared && html` class="compared"`;
   const text = label !== '' && html`<text x="${end}" dx="6" y="85%"${emphasis}>${label}</text>`;
-  return html`<td class="bar"><svg aria-hidden="true"><rect width="${end}" height="100%" rx="2"${emphasis}/>${text}</svg></td>`;
+  return html`<td class="bar"${isFastest && html` data-fastest`}><svg aria-hidden="true"><rect width="${end}" height="100%" rx="2"${emphasis}/>${text}</svg></td>`;
 }
 
 function renderSeriesBar({ share, interval }: SeriesBar, series: number): Html {

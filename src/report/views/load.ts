@@ -69,7 +69,7 @@ function jitterNote(floorNs: number, drawn: readonly LoadPoint[]): string {
 function caption(hasSaturated: boolean, floorNs: number | null): string {
   const floor = floorNs === null ? '' : ` A p99 with a * is ${BY_MACHINE}, and ranks no queue.`;
   const saturated = ` A case whose median trial delivers less than ${percent(MIN_DELIVERED_SHARE)} of its load is saturated and has no point: its latency grows for as long as the load lasts, so its time in the table of measurements depends on the length of a trial.`;
-  return `Latency runs from the time when an item was due until the consumer is done with it, and includes up to 2 clock reads. The chart has the p50 and p99 of the median trial, since a few stalls can decide those of all trials.${floor} CPU use is the consumer’s.${hasSaturated ? saturated : ''}`;
+  return `Latency runs from the time when an item was due until the consumer is done with it, and includes up to 2 clock reads. The p50 and p99 are those of the median trial, since a few stalls can decide those of all trials.${floor} CPU use is the consumer’s.${hasSaturated ? saturated : ''}`;
 }
 
 function curves(points: readonly LoadPoint[], xs: readonly number[], section: Section): ChartSpec {

@@ -81,7 +81,7 @@ export function summarize(record: LabResult): SectionSummary[] {
 function summarizeSections(record: LabResult): SectionSummary[] {
   const cells = new Map(record.cells.map((cell) => [cell.id, cell]));
   const labelled = record.sections.map((section) => labelledCells(section, cells, record));
-  const styles = rowStyles(labelled);
+  const [, ...styles] = rowStyles([firstCurveRows(record, labelled.flat()), ...labelled]);
   return record.sections.map((section, at) => {
     const baseline = scoredBaseline(section, cells, record);
     const rows = labelled[at].map(({ cell, label }) => ({
@@ -91,6 +91,12 @@ function summarizeSections(record: LabResult): SectionSummary[] {
     const row = rows.find(({ cell }) => cell === baseline) ?? null;
     return { section, rows, baseline: row, floor: noiseFloor(record) };
   });
+}
+
+/** The lines of a report's first curve get the most distinct colours. A run that is being concluded has no tables yet. */
+function firstCurveRows<Row extends Pick<SummaryRow, 'cell'>>({ overview }: LabResult, rows: readonly Row[]): Row[] {
+  const lines = overview?.tables.find(({ curve }) => curve)?.rows ?? [];
+  return lines.flatMap(({ cells }) => rows.find(({ cell }) => cells.includes(cell.id)) ?? []);
 }
 
 function labelledCells(
