@@ -86,7 +86,7 @@ test('the page keeps its order: title, sections, findings, details', () => {
 test('each chart has its sentence as its name, and a picture for readers without scripts', () => {
   const figures = [
     ...page.matchAll(
-      /<figure id="([^"]*)">\s*<div class="canvas"><canvas role="img" aria-label="([^"]*)">.*?<img src="data:image\/webp;base64,[^"]*" alt="([^"]*)"/gs,
+      /<figure id="([^"]*)"[^>]*>\s*<div class="canvas"><canvas role="img" aria-label="([^"]*)">.*?<img src="data:image\/webp;base64,[^"]*" alt="([^"]*)"/gs,
     ),
   ];
   expect(figures.map(([, id]) => id)).toEqual([
