@@ -44,7 +44,7 @@ const plain = (text: string) => text.replaceAll('\u2060', '').replaceAll('\u2011
 const textOf = (markup = '') => plain(unescaped(markup.replaceAll(/<(svg|small)\b.*?<\/\1>|<[^>]+>/gs, '')));
 const linesOf = (csv: string): Line[] => parse(csv, { columns: true });
 
-export function tablesOn(page: string): PageTable[] {
+function tablesOn(page: string): PageTable[] {
   const figures = withoutLibraries(page).matchAll(/<figure class="((?:screen|board)[^"]*)"([^>]*)>(.*?)<\/figure>/gs);
   return [...figures].map(([, kind, attributes, content]) => ({
     title: textOf(/<p class="caption">(.*?)<\/p>/s.exec(content)?.[1]),
