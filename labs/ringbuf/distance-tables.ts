@@ -19,7 +19,7 @@ import {
   type TableSpec,
   type Verdict,
 } from '../../src/lab.ts';
-import { directionOf, MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
+import { directionOf, exceedsTie } from '../../src/results/values/contest.ts';
 import { ROUND_TRIP, THROUGHPUT } from './distance.ts';
 import { isPinned, NEIGHBOURS, placementName, UNPINNED } from './sites.ts';
 import { TEXTBOOK_RING } from './versus-lock.ts';
@@ -117,8 +117,8 @@ function describeGains({ figure: farGain }: Verdict, found: Findings): Statement
 function staysBetweenEnds(gains: readonly Figure[]): boolean {
   const estimates = gains.map(({ estimate }) => estimate);
   const ends = [estimates[0], estimates[estimates.length - 1]];
-  const [low, high] = [Math.min(...ends) / MAX_TIE_RATIO, Math.max(...ends) * MAX_TIE_RATIO];
-  return estimates.every((estimate) => estimate >= low && estimate <= high);
+  const [low, high] = [Math.min(...ends), Math.max(...ends)];
+  return estimates.every((estimate) => !exceedsTie(low / estimate) && !exceedsTie(estimate / high));
 }
 
 /** The round trips show that a transfer takes longer, and the textbook ring must have become slower with them. */
