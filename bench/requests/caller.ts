@@ -5,6 +5,7 @@ import { nowMs } from '../../src/lab/harness/real-clock.ts';
 import { loadInWorker } from '../../src/user-modules/connection.ts';
 import type { MessageFunction, ReplyFunction } from '../../src/user-modules/message-export.ts';
 import type { Prepared } from '../../src/user-modules/prepare.ts';
+import { createMessages } from '../messages/outbox.ts';
 import { type Request, startProgram } from './program.ts';
 import { ReplyCheck } from './reply-check.ts';
 import { Window } from './window.ts';
@@ -35,7 +36,11 @@ export class Caller {
     const { prepared, shape, workers, maxInFlight } = settings;
     const { varies } = settings.reply;
     const { message, reply } = (await loadInWorker(prepared)).exports as UserExports;
-    const messages = Array.from({ length: shape.count }, (_, i) => message(i));
+    const messages = createMessages(
+      message,
+      { shape, producers: 1, messagesInRow: 1, isBatched: false, maxDelayMs: 0 },
+      0,
+    );
     const request = await startProgram(way, prepared, workers);
     // Workers start on demand, which must not happen in a trial.
     await Promise.all(Array.from({ length: workers }, () => request(messages[0])));

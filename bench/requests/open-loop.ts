@@ -53,7 +53,7 @@ let port: MessagePort;
 let caller: Caller | undefined;
 
 function scheduleFor({ itemsPerSecond, burstItems }: Params): Schedule {
-  return scheduleOf({ itemsPerSecond, burstItems, batchNs: 0, producers: 1 });
+  return scheduleOf({ itemsPerSecond, burstItems, batchNs: 0, producers: 1, maxDelayNs: 0 });
 }
 
 export function pace(words: Words, control: Words, mine: Words, self: i32): void {
