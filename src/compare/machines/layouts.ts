@@ -1,7 +1,7 @@
 /** Which answers and tables a comparison opens with. */
 
 import { basicCostsOf } from '../../results/values/basic-costs.ts';
-import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
+import { isWithinTie } from '../../results/values/contest.ts';
 import type { ShownTable } from '../../results/values/shown-table.ts';
 import type { Occurrence } from '../shared/cases/cases.ts';
 import { differInThreads } from '../shared/cases/leads.ts';
@@ -147,7 +147,7 @@ function suiteRows(comparison: LabComparison): readonly KeyRow[] {
 
 function haveEqualSpeedups(a: KeyRow, b: KeyRow): boolean {
   const ratios = a.speed.flatMap((own, side) => (own && b.speed[side] ? own.estimate / b.speed[side].estimate : []));
-  return Math.max(...ratios) / Math.min(...ratios) <= MAX_TIE_RATIO;
+  return isWithinTie(Math.max(...ratios) / Math.min(...ratios));
 }
 
 function citedIn({ rows }: SpeedTable, comparison: LabComparison): SpeedRow[] {
