@@ -59,6 +59,21 @@ describeInBrowser('a comparison in a browser', (pages) => {
     });
   });
 
+  test('the first screen has the ring, the lock, the counter and the barrier of four suites', async () => {
+    const path = join(pages.folder(), 'four-suites.html');
+    const labs = new Set(['latency', 'ringbuf', 'locks', 'counters', 'barriers', 'speedup']);
+    const sides = ['zen3', 'zen5', 'zen1', 'xeon'].map((name) => referenceSide(`${name}-kvm-2c`, labs)!);
+    writeFileSync(path, (await shownComparison(sides)).page());
+    await pages.visit(pathToFileURL(path).href, { viewport: { width: 1280, height: 800 } }, async (page) => {
+      const table = page.locator('.opening .series').first();
+      const row = table.locator('tbody tr').nth(3);
+      expect(await row.locator('th b').textContent()).toMatch(/^barrier/);
+      const [cell, frame] = [await row.locator('td').nth(3).boundingBox(), await table.boundingBox()];
+      expect(cell!.y + cell!.height).toBeLessThanOrEqual(800);
+      expect(cell!.x + cell!.width).toBeLessThanOrEqual(frame!.x + frame!.width + 1);
+    });
+  });
+
   test('the first screen has both machines, the answer and its bars', async () => {
     const path = join(pages.folder(), 'two-machines.html');
     const sides = ['xeon-kvm-2c', 'laptop.simulated'].map(

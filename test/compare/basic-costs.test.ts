@@ -1,16 +1,17 @@
 /** Machines are compared first by their basic costs, in the suite's summary, `compare` and `collect` alike. */
+
 import { describe, expect, test } from 'vitest';
 import { findOutliers } from '../../src/compare/collect/outliers.ts';
 import { summaryOf } from '../../src/compare/collect/summary.ts';
 import { renderSummary } from '../../src/compare/collect/summary-page.ts';
 import { markedName, outlierText } from '../../src/compare/collect/words.ts';
 import type { Side } from '../../src/compare/shared/runs/read-sides.ts';
-import { caveats } from '../../src/compare/shared/words.ts';
 import { html } from '../../src/io/html/html.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { basicCell, basicCostsIn } from '../../src/results/values/basic-costs.ts';
 import { recordedRun, recordedSide } from '../results/recorded-runs.ts';
 import { collectionOf } from './class.ts';
+import { caveatsOf } from './compare-sides.ts';
 import { shownComparison } from './lab-screens.ts';
 import { runOn, sideOf } from './series.ts';
 
@@ -102,9 +103,18 @@ describe('the verdict', () => {
     expect(headline).toContain('and 1.4x as fast at computing on one CPU');
   });
 
+  test('never leads with wake-ups', async () => {
+    expect((await compare(usual, machine('c', { park: 13 }))).headline).toMatch(
+      /^No basic cost clearly differs except for wake-ups: .*\. a is 13x as fast as c at wake-ups/,
+    );
+    expect((await compare(usual, machine('c', { park: 13, 'compare-exchange': 4 }))).headline).toMatch(
+      /^a is 4\.0x as fast as c at atomic operations.* 13x as fast as c at wake-ups/,
+    );
+  });
+
   test('has no winner if no difference is clear', async () => {
-    expect((await compare(usual, machine('c', { park: 1.3 }))).headline).toMatch(
-      /^No basic cost clearly differs: at wake-ups, a is 1\.3x .* either may be faster/,
+    expect((await compare(usual, machine('c', { 'compare-exchange': 1.3 }))).headline).toMatch(
+      /^No basic cost clearly differs: at atomic operations, a is 1\.3x .* either may be faster/,
     );
   });
 
@@ -170,7 +180,7 @@ test('battery power, Rosetta and SMT are named', async () => {
     environment: { ...run.environment, power: 'battery', rosetta: true },
     machine: { ...run.machine, topology: { ...run.machine.topology, cores: 1 } },
   };
-  const text = caveats(await compare([desktop], [laptop])).join(' ');
+  const text = caveatsOf(await compare([desktop], [laptop])).join(' ');
   expect(text).toContain('laptop ran on battery power');
   expect(text).toContain('hardware threads per core is 1 for desktop, but 2 for laptop.');
   expect(text).toMatch(/architecture is .* for desktop, but .* under Rosetta for laptop\./);
@@ -193,7 +203,7 @@ test('turbo and Low Power Mode get a notice, and vulnerabilities are only listed
   const safe = under({ turbo: true }, affected('a', { l1tf, meltdown: 'Mitigation: PTI' }));
   const unsafe = under({ turbo: false, lowPowerMode: true }, affected('b', { l1tf, meltdown: 'Vulnerable' }));
   const comparison = await compare(safe, unsafe);
-  const text = caveats(comparison).join(' ');
+  const text = caveatsOf(comparison).join(' ');
   expect(text).toContain('Turbo mode is on for a, but off for b.');
   expect(text).toContain('b ran in Low Power Mode');
   expect(text).not.toMatch(/meltdown/);
@@ -217,9 +227,7 @@ describe('one suite of each machine', () => {
 
   test('decides 1.2x in computing, but neither 1.2x in atomic operations nor 2x in handoffs', async () => {
     expect(await clearRows(slower)).toEqual(['basic speedup', 'lab speedup', 'all-cpus speedup']);
-    expect((await compare(usual, slower)).screen).toMatch(
-      /95 % confidence intervals.*the confidence intervals assume/s,
-    );
+    expect((await compare(usual, slower)).screen).toMatch(/1\.2x\?.*the confidence intervals assume/s);
   });
 
   test.each([{ otherLoadPct: 15 }, { otherLoadPct: null }, { power: 'battery' }, { lowPowerMode: true }])(

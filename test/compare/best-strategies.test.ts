@@ -128,11 +128,11 @@ describe('the verdict', () => {
     expect(verdictsOf(await onMachines(...runs))?.slice(0, 2)).toEqual(['differs', 'same']);
   });
 
-  test('suites open with a change in either workload of a quick run', async () => {
+  test('suites name a change in either workload of a quick run', async () => {
     const locks = (best: string) =>
       concludedFrom(quickLocks, (name, { threads }) => (name === (threads > 2 ? best : 'tas') ? 50 : 200));
     const shown = await onMachines(...['futex', 'ticket'].map((best) => [ringRun(cached), locks(best)]));
-    expect(shown.paragraphs[1]).toMatch(
+    expect(shown.belowTable).toMatch(
       /^The best strategy differs in 1 of 4 workloads\. [^.]*locks[^.]*futex on m0, but ticket on m1/,
     );
     expect(shown.tables[1].rows).toHaveLength(2);

@@ -1,13 +1,15 @@
 /** The headline, the tables, the slide and the CSV file of a comparison agree with each other. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { writeAnswer } from '../../src/cli/results/compare-files.ts';
-import { type Answer, answerFor, reconcludedSide } from '../../src/compare/answer.ts';
+import { answerFor, reconcludedSide } from '../../src/compare/answer.ts';
 import { mainCsv } from '../../src/compare/files/main-csv.ts';
 import { mainSlide } from '../../src/compare/files/main-slide.ts';
 import { mainTable } from '../../src/compare/files/main-table.ts';
 import { readSides, type Side } from '../../src/compare/shared/runs/read-sides.ts';
+import type { Answer } from '../../src/compare/shown-answer.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';
 import { recordedPath } from '../results/recorded-runs.ts';

@@ -3,7 +3,7 @@ import { chartsOf } from '../../src/compare/collect/charts.ts';
 import { summaryOf } from '../../src/compare/collect/summary.ts';
 import { timeText } from '../../src/compare/collect/times-table.ts';
 import { markedName, summaryNotes } from '../../src/compare/collect/words.ts';
-import { compareSides } from '../../src/compare/shared/compare-cases.ts';
+import { compareMachines } from '../../src/compare/machines/compare-machines.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { recordedRun, recordedSide } from '../results/recorded-runs.ts';
 import { collectionOf } from './class.ts';
@@ -18,7 +18,7 @@ test('the columns have the times of the rows of compare', () => {
   const labs = new Set(['locks', 'counters', 'speedup']);
   const sides = ['laptop.simulated', 'xeon-2s.simulated'].map((name) => recordedSide(name, labs));
   const { machines, groups } = summaryOf(collectionOf(sides.flatMap(({ runs }) => runs.map(({ record }) => record))));
-  const { keyRows } = compareSides(sides, { reference: null, isSameMachine: false });
+  const { keyRows } = compareMachines(sides);
   const textOf = (times: readonly unknown[] = []) =>
     times
       .map((ns) => Number(ns).toPrecision(4))

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { answerFor } from '../../src/compare/answer.ts';
-import { compareSides } from '../../src/compare/shared/compare-cases.ts';
 import { labComparison } from '../../src/compare/shared/schema.ts';
-import { caveats, hasFailed, remarks } from '../../src/compare/shared/words.ts';
+import { hasFailed } from '../../src/compare/shared/words.ts';
+import { versionRemarks } from '../../src/compare/versions/caveats.ts';
+import { compareVersions } from '../../src/compare/versions/compare-versions.ts';
 import { summarize } from '../../src/results/values/summary.ts';
+import { caveatsOf, compareSides } from './compare-sides.ts';
 import { series, sideOf } from './series.ts';
 
-const OPTIONS = { reference: null, isSameMachine: false };
 const isCached = ({ subject }: { subject: string }) => subject === 'spsc-cached';
 
 test('one machine, five runs a side: the slower subject is found, and nothing else', async () => {
@@ -34,7 +35,7 @@ test('a check that failed in one of five runs leaves no figure: wrong results ha
   const checks = { invariantsHeld: false, details: ['An item was lost.'] };
   const cells = first.record.cells.map((cell) => (isCached(cell) ? { ...cell, checks } : cell));
   const broken = { ...other, runs: [{ ...first, record: { ...first.record, cells } }, ...more] };
-  const rows = compareSides([one, broken], OPTIONS).tables.flatMap(({ rows }) => rows);
+  const rows = compareSides([one, broken]).tables.flatMap(({ rows }) => rows);
   expect(rows.filter(hasFailed).map((row) => [row.subject, row.sides[1]])).toEqual([
     ['spsc-cached', { runs: 0, trials: 0, figure: null, setup: expect.any(String), failure: 'An item was lost.' }],
   ]);
@@ -44,25 +45,25 @@ test('a run that was interrupted before its first cell hides nothing', () => {
   const [one, other] = [series({ name: 'old', runs: 2 }), series({ name: 'new', runs: 1 })];
   const [first, last] = one.runs;
   const empty = { ...last, record: { ...last.record, cells: [], sections: [] } };
-  const { tables } = compareSides([{ ...one, runs: [first, empty] }, other], OPTIONS);
+  const { tables } = compareSides([{ ...one, runs: [first, empty] }, other]);
   expect(tables[0].rows.length).toBeGreaterThan(8);
 });
 
 test('one run a side: figures, but no verdict, and how to get one', () => {
   const sides = [series({ name: 'old', runs: 1 }), series({ name: 'new', runs: 1, factor: () => 2 })];
-  const comparison = compareSides(sides, OPTIONS);
+  const comparison = compareSides(sides);
   const against = comparison.tables.flatMap(({ rows }) => rows.flatMap(({ against }) => against));
   expect(new Set(against.map(({ verdict, obstacle }) => `${verdict} ${obstacle}`))).toEqual(
     new Set(['inconclusive runs']),
   );
   expect(against[0].ratio).toMatchObject({ low: null, high: null });
-  expect(remarks(comparison).join(' ')).toContain('needs 5 runs of each version');
+  expect(versionRemarks(compareVersions(sides)).join(' ')).toContain('needs 5 runs of each version');
 });
 
 test('older files without controls, and sides in different phases, have no verdict', () => {
   const reasonOf = (controlNs: number | null) => {
     const sides = [series({ name: 'old', runs: 5, controlNs }), series({ name: 'new', runs: 5, factor: () => 2 })];
-    return compareSides(sides, OPTIONS).tables[0].rows[0].against[0].obstacle;
+    return compareSides(sides).tables[0].rows[0].against[0].obstacle;
   };
   expect(reasonOf(null)).toBe('control');
   expect(reasonOf(600)).toBe('phase');
@@ -72,9 +73,9 @@ test('sides that share a phase in all runs but one are not said to have run in d
   const [old, steady, slow] = [150, 150, 600].map((controlNs, at) =>
     series({ name: at === 0 ? 'old' : 'new', runs: 5, controlNs }),
   );
-  const comparison = compareSides([old, { ...steady, runs: steady.runs.with(4, slow.runs[4]) }], OPTIONS);
+  const comparison = compareSides([old, { ...steady, runs: steady.runs.with(4, slow.runs[4]) }]);
   expect(comparison.tables[0].rows[0].against[0]).toMatchObject({ obstacle: 'phase', moreRuns: 1 });
-  expect(caveats(comparison).join(' ')).toContain(
+  expect(caveatsOf(comparison).join(' ')).toContain(
     'fewer than 5 runs of one version had a core-to-core round trip like',
   );
 });
@@ -88,7 +89,7 @@ test('a simulated machine has no phases, so its runs need no controls for a verd
     });
     return { from, runs: simulated };
   });
-  expect(compareSides(sides, OPTIONS).tables[0].rows[0].against[0].verdict).toBe('slower');
+  expect(compareSides(sides).tables[0].rows[0].against[0].verdict).toBe('slower');
 });
 
 test('different machines: times, and the facts that differ', () => {
@@ -100,29 +101,24 @@ test('different machines: times, and the facts that differ', () => {
     series({ name: 'here', runs: 5 }),
     series({ name: 'there', runs: 5, machine: other, factor: (cell) => (cell.subject === 'spsc-batch' ? 30 : 3) }),
   ];
-  const { isSameMachine, tables, facts } = compareSides(sides, OPTIONS);
+  const { isSameMachine, tables, facts } = compareSides(sides);
   expect(isSameMachine).toBe(false);
   expect(new Set(tables.map(({ quantity }) => quantity))).toEqual(new Set(['cost']));
   expect(facts.find(({ name }) => name === 'Kernel')?.values[1]).toBe('7.0');
 });
 
-test('machines cloned from one image are different machines', () => {
+test('runs are versions if their hardware and ids are equal, whatever their labels', () => {
   const sides = [series({ name: 'one', runs: 1 }), series({ name: 'two', runs: 1, machine: { profile: 'arm64|x' } })];
-  expect(compareSides(sides, OPTIONS).isSameMachine).toBe(false);
+  expect(compareSides(sides).isSameMachine).toBe(false);
   const unknown = ['one', 'two!'].map((name) => series({ name, runs: 1, machine: { id: null, label: null } }));
-  expect(compareSides(unknown, OPTIONS).isSameMachine).toBe(false);
-  expect(compareSides(unknown, OPTIONS).notes).toEqual([expect.stringContaining('add --same-machine')]);
+  expect(compareSides(unknown).isSameMachine).toBe(true);
   const labelled = (id: string | null, ...labels: string[]) =>
-    compareSides(
-      labels.map((label, at) => series({ name: `${at}`, runs: 2, machine: { id, label } })),
-      OPTIONS,
-    );
+    compareSides(labels.map((label, at) => series({ name: `${at}`, runs: 2, machine: { id, label } })));
   expect(labelled('a', 'node-one', 'node-two')).toMatchObject({
     isSameMachine: true,
     sides: [{ title: 'node-one' }, { title: 'node-two' }],
   });
   expect(labelled(null, 'mac', 'mac')).toMatchObject({ isSameMachine: true, sides: [{ title: '0' }, { title: '1' }] });
-  expect(compareSides(unknown, { ...OPTIONS, isSameMachine: true }).isSameMachine).toBe(true);
 });
 
 test.each([
@@ -148,25 +144,25 @@ test.each([
   ],
   [[null], '1 result is inconclusive because the runs scatter too much.'],
 ])('the runs that comparisons still need are told for as many as they would decide: %j', (needed, sentence) => {
-  const comparison = compareSides([series({ name: 'old', runs: 5 }), series({ name: 'new', runs: 5 })], OPTIONS);
+  const comparison = compareSides([series({ name: 'old', runs: 5 }), series({ name: 'new', runs: 5 })]);
   const [table] = comparison.tables;
   const [row] = table.rows;
   const open = { ...row.against[0], verdict: 'inconclusive', obstacle: null } as const;
   const rows = needed.map((moreRuns) => ({ ...row, against: [{ ...open, moreRuns }] }));
-  expect(caveats({ ...comparison, tables: [{ ...table, rows }] })).toContain(sentence);
+  expect(caveatsOf({ ...comparison, tables: [{ ...table, rows }] })).toContain(sentence);
 });
 
 test('a side that has nothing in common with the first one is named, with the reason', () => {
   const [one, other, { runs }] = ['one', 'other', 'empty'].map((name) => series({ name, runs: 2 }));
   const empty = runs.map((run) => ({ ...run, record: { ...run.record, cells: [], sections: [] } }));
-  expect(compareSides([one, { from: 'empty', runs: empty }, other], OPTIONS).notCompared).toEqual([
+  expect(compareSides([one, { from: 'empty', runs: empty }, other]).notCompared).toEqual([
     expect.stringMatching(/^empty is not compared with one\. The two sides have no timed case in common/),
   ]);
 });
 
 test('trials of another length compare, with a note', () => {
   const sides = [500, 20].map((trialMs, at) => series({ name: `${at}`, runs: 5, trialMs, factor: () => 1 + at }));
-  const { tables, notes, notCompared } = compareSides(sides, OPTIONS);
+  const { tables, notes, notCompared } = compareSides(sides);
   expect(tables[0].rows[0].against[0].verdict).toBe('slower');
   expect([notes, notCompared]).toEqual([['The trial lengths differ: 500 ms against 20 ms.'], []]);
 });
@@ -177,7 +173,7 @@ test('sliced trials compare with uninterrupted ones, with a note', () => {
     ...cell,
     trials: cell.trials.map((trial) => ({ ...trial, slices: 13 })),
   }));
-  expect(compareSides([old, sideOf([{ ...runs[0].record, cells }])], OPTIONS).notes).toEqual([
+  expect(compareSides([old, sideOf([{ ...runs[0].record, cells }])]).notes).toEqual([
     'The kinds of trials differ: uninterrupted against sliced.',
   ]);
 });
@@ -188,7 +184,7 @@ test('a system that cannot pin threads gets verdicts between its own runs, with 
   const sides = [1, 1.5].map((factor) =>
     series({ name: `${factor}`, runs: 5, machine, controlNs: null, factor: () => factor }),
   );
-  const { tables, notes } = compareSides(sides, { ...OPTIONS, isSameMachine: true });
+  const { tables, notes } = compareVersions(sides);
   expect(tables[0].rows[0].against[0]).toMatchObject({ verdict: 'slower', drift: null });
   expect(notes).toEqual([expect.stringContaining('drift is not measured')]);
 });
@@ -197,7 +193,7 @@ test('the times of single runs are those of their reports', () => {
   const sides = ['one', 'other'].map((name, at) =>
     series({ name, runs: 1, machine: { id: name }, factor: () => 1 + 2 * at }),
   );
-  const [row] = compareSides(sides, OPTIONS).tables.filter(({ quantity }) => quantity === 'cost')[0].rows;
+  const [row] = compareSides(sides).tables.filter(({ quantity }) => quantity === 'cost')[0].rows;
   const reported = sides.map(({ runs }) => summarize(runs[0].record)[0].rows[0].perOpNs);
   expect(row.sides.map((side) => side?.figure?.estimate)).toEqual(reported);
   expect(row.against[0].ratio.estimate).toBeCloseTo(1 / 3, 1);
@@ -210,9 +206,9 @@ test('what cannot be compared is refused with the reason', () => {
     from: 'other',
     runs: [{ ...one.runs[0], record: { ...one.runs[0].record, lab, runId: 'x', cells: [], sections: [] } }],
   };
-  expect(() => compareSides([one], OPTIONS)).toThrow('found one: name another');
-  expect(() => compareSides([one, one], OPTIONS)).toThrow('run one-0 is in one and in one');
-  expect(() => compareSides([one, other], OPTIONS)).toThrow('runs of the same lab, found ringbuf and other');
+  expect(() => compareSides([one])).toThrow('found one: name another');
+  expect(() => compareSides([one, one])).toThrow('run one-0 is in one and in one');
+  expect(() => compareSides([one, other])).toThrow('runs of the same lab, found ringbuf and other');
 });
 
 test('a comparison that version 2 of the format has stored is still valid', async () => {

@@ -64,8 +64,8 @@ describe('a lead', () => {
   });
 
   test.each([
-    [400, 'faster', '| 4.0x (2.2–7.2) |'],
-    [120, 'inconclusive', '| 1.2x? (0.67–2.2) |'],
+    [400, 'faster', ') 4.0x (2.2–7.2) |'],
+    [120, 'inconclusive', ') 1.2x? (0.67–2.2) |'],
   ])('of 100 against %i ns has the screen’s verdict in each row of the JSON', async (ns, verdict, text) => {
     const { comparison, markdown } = await onMachines(run(ns), run(100));
     expect(costRows(comparison).map(({ lead }) => lead)).toMatchObject(Array(2).fill({ verdict, fastest: 'B' }));

@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest';
 import { readGallery } from '../../src/cli/lab/gallery.ts';
 import { printTable } from '../../src/cli/results/compare-table.ts';
-import { speedVerdict } from '../../src/compare/machines/headline.ts';
-import { compareSides } from '../../src/compare/shared/compare-cases.ts';
+import { compareMachines } from '../../src/compare/machines/compare-machines.ts';
+import { speedVerdict } from '../../src/compare/machines/key-row-verdict.ts';
 import type { Side } from '../../src/compare/shared/runs/read-sides.ts';
 import type { LabComparison } from '../../src/compare/shared/schema.ts';
-import { keyTable } from '../../src/compare/shared/tables/time-tables.ts';
-import { caveats } from '../../src/compare/shared/words.ts';
+import { keyTable } from '../../src/compare/shared/tables/key-table.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { upgradeConclusions } from '../../src/results/format/upgrade-conclusions.ts';
 import { headlineCells } from '../../src/results/text/finding-text.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
+import { caveatsOf } from './compare-sides.ts';
 import { type MachinePlan, runOn, sideOf } from './series.ts';
 
-const compare = (sides: readonly Side[]) => compareSides(sides, { reference: null, isSameMachine: false });
+const compare = (sides: readonly Side[]) => compareMachines(sides);
 
 const leadSentence = (comparison: LabComparison) => speedVerdict(comparison).join(' ');
 
@@ -62,7 +62,7 @@ describe('machines of different sizes', () => {
   test('get no row for contention without a shared count, but advice', () => {
     const apart = [machine('small', [1, 8]), machine('large', [1, 48])];
     expect(compare(apart).keyRows.find(({ lab }) => lab === 'shared')?.threads).toMatchObject([{ max: 1 }, { max: 1 }]);
-    expect(caveats(compare(apart)).join(' ')).toMatch(/runs of shared and own share no count/);
+    expect(caveatsOf(compare(apart)).join(' ')).toMatch(/runs of shared and own share no count/);
   });
 });
 
@@ -88,7 +88,8 @@ describe('a row of one case', () => {
     const comparison = compare(sides);
     const { rows } = keyTable(comparison, sides);
     expect(rows[0].name).toContain('per acquisition');
-    expect(rows[0].values).toEqual(['32.1 ns', '68.9 ns', '2.1x']);
+    expect(rows[0].values).toEqual(['32.1 ns', '68.9 ns']);
+    expect(rows[0].styles?.[0].factor?.text).toBe('2.1x');
     expect(leadSentence(comparison)).toContain('a is 2.1x as fast as b');
     expect(comparison.keyRows[0].speed[0]?.estimate).toBeCloseTo(68.94 / 32.06, 6);
   });
@@ -96,7 +97,7 @@ describe('a row of one case', () => {
   test.each([80, 60, 40])('keeps its times at %i columns', (columns) => {
     const lines: string[] = [];
     printTable({ columns, colour: false, line: (text = '') => lines.push(text) }, keyTable(compare(sides), sides));
-    expect(lines.join('\n')).toMatch(/32\.1 ns.*68\.9 ns.*2\.1x/is);
+    for (const text of ['32.1 ns', '68.9 ns', '2.1x']) expect(lines.join('\n')).toContain(text);
     expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(columns);
   });
 });
@@ -165,13 +166,13 @@ describe('the confidence interval of the headline', () => {
     expect(leadSentence(comparison)).toMatch(
       /a is 1\.2x as fast as b \(assumed 95 % CI 0\.8\d–1\.\d, so either may be faster\)/,
     );
-    expect(caveats(comparison).join(' ')).toMatch(/A single run of a cannot .*--runs 6/);
+    expect(caveatsOf(comparison).join(' ')).toMatch(/A single run of a cannot .*--runs 6/);
   });
 
   test('comes from the runs where there are several', () => {
     const sides = [runsOf('a', [99, 100, 101]), runsOf('b', [118, 120, 122])];
     expect(leadOf(sides)).toMatchObject({ low: expect.closeTo(1.16, 1), high: expect.closeTo(1.24, 1) });
-    expect(caveats(compare(sides))).toEqual([]);
+    expect(caveatsOf(compare(sides))).toEqual([]);
     expect(leadSentence(compare(sides))).toContain('(95 % CI');
   });
 
@@ -193,7 +194,7 @@ describe('the confidence interval of the headline', () => {
         sideOf([run('first', 'b', 200), run('second', 'b', 200)]),
       ]);
     const mixed = withRuns(run('first', 'a', 130));
-    expect(caveats(mixed).join(' ')).toMatch(/^Fewer than 3 runs cannot /);
+    expect(caveatsOf(mixed).join(' ')).toMatch(/^Fewer than 3 runs cannot /);
   });
 
   test('comes with a warning if a run was interrupted', () => {

@@ -4,8 +4,9 @@ import { expect, test } from 'vitest';
 import { answerFor } from '../../src/compare/answer.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
 import type { Side } from '../../src/compare/shared/runs/read-sides.ts';
-import { caveats, remarks } from '../../src/compare/shared/words.ts';
+import { remarks } from '../../src/compare/shared/words.ts';
 import { recordedSide } from '../results/recorded-runs.ts';
+import { caveatsOf } from './compare-sides.ts';
 import { withoutLibraries } from './page-text.ts';
 import { type MachinePlan, runOn, sideOf } from './series.ts';
 
@@ -43,7 +44,7 @@ test('contention at different thread counts names no faster machine', async () =
 test('simulated sides come with the limits of the model, and without confidence intervals', async () => {
   const sides = references('locks', 'desktop', 'xeon-2s');
   const comparison = await compare(sides);
-  expect(caveats(comparison).join(' ')).toContain('the same instruction times');
+  expect(caveatsOf(comparison).join(' ')).toContain('the same instruction times');
   expect(remarks(comparison).join(' ')).toContain('counts as a full core');
   expect(withoutLibraries(renderComparison(await answerFor(sides)))).not.toContain('in brackets');
 });

@@ -1,12 +1,14 @@
 /** Every way in which a candidate can differ from its baseline, and what the regression gate makes of it. */
+
 import { expect, test } from 'vitest';
 import { trendOf } from '../../src/compare/ci/trend.ts';
 import { trendNotes } from '../../src/compare/ci/trend-summary.ts';
-import { compareSides, gateOf } from '../../src/compare/shared/compare-cases.ts';
 import type { Side } from '../../src/compare/shared/runs/read-sides.ts';
-import { caveats } from '../../src/compare/shared/words.ts';
+import { compareVersions } from '../../src/compare/versions/compare-versions.ts';
+import { gateOf } from '../../src/compare/versions/gate.ts';
 import { FINDINGS, type FindingKind } from '../../src/compare/versions/gate-words.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
+import { caveatsOf } from './compare-sides.ts';
 import { type SeriesPlan, series } from './series.ts';
 
 const isCached = ({ subject }: Cell) => subject === 'spsc-cached';
@@ -49,7 +51,7 @@ const HUNG = { error: 'A thread hung.' };
 const COUNTING = { outcomes: [] };
 
 function gate(sides: readonly Side[], reference: string | null = null, isStrict = true) {
-  return gateOf(sides, compareSides(sides, { reference, isSameMachine: false }), [], { isStrict });
+  return gateOf(sides, compareVersions(sides, { reference }), [], { isStrict });
 }
 
 const CASES: Record<string, [() => Side[], ...FindingKind[]]> = {
@@ -183,7 +185,7 @@ const COVERAGE: FindingKind[] = ['method', 'scenario', 'interrupted'];
 
 test.each(Object.entries(CASES))('%s, with and without --strict', (_, [makeSides, ...kinds]) => {
   const sides = makeSides();
-  const comparison = compareSides(sides, { reference: null, isSameMachine: false });
+  const comparison = compareVersions(sides);
   const [strict, usual] = [true, false].map((isStrict) => gateOf(sides, comparison, [], { isStrict }));
   const reasons = kinds.map((kind) => ({ reason: FINDINGS[kind].reason }));
   expect(strict).toMatchObject({
@@ -226,7 +228,7 @@ test('with --reference, both a slower reference and a lower speedup fail the gat
 test('comparisons, trends and the gate name a change of the measuring method, and only that', () => {
   const textsOf = (sides: Side[]) => {
     const trend = trendOf([joined(...sides.map((side) => withRecords(side, () => ({ seriesId: side.from }))))]);
-    const notices = caveats(compareSides(sides, { reference: null, isSameMachine: false }));
+    const notices = caveatsOf(compareVersions(sides));
     return [notices, trend.changes, trendNotes(trend), gate(sides).findings[0].items].map(String);
   };
   const slower = after({ factor: () => 2 });

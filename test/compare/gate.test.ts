@@ -1,7 +1,9 @@
 /** The gate's outcomes for known changes. gate-findings.test.ts has every kind of finding. */
+
 import { expect, test } from 'vitest';
-import { compareSides, gateOf } from '../../src/compare/shared/compare-cases.ts';
 import type { Side } from '../../src/compare/shared/runs/read-sides.ts';
+import { compareVersions } from '../../src/compare/versions/compare-versions.ts';
+import { gateOf } from '../../src/compare/versions/gate.ts';
 import type { Cell } from '../../src/results/format/schema.ts';
 import { runOn, sideOf } from './series.ts';
 
@@ -26,7 +28,7 @@ const baseline = sideWith({});
 
 function outcomesOf(change: Change, reference: string | null = null): string[] {
   const sides = [baseline, sideWith(change)];
-  const comparison = compareSides(sides, { reference, isSameMachine: false });
+  const comparison = compareVersions(sides, { reference });
   return [false, true].map((isStrict) => gateOf(sides, comparison, [], { isStrict }).outcome);
 }
 
@@ -45,7 +47,7 @@ test.for<[what: string, change: Change, usual: string, strict: string]>([
 
 test('a file that could not be read makes the gate inconclusive, since it may have held a whole lab', () => {
   const sides = [baseline, sideWith({})];
-  const comparison = compareSides(sides, { reference: null, isSameMachine: false });
+  const comparison = compareVersions(sides);
   expect(gateOf(sides, comparison, ['before/locks.json: Expected JSON.']).outcome).toBe('undecided');
 });
 
@@ -59,6 +61,6 @@ test.for([
   { threshold: 0.5, outcome: 'passed' },
 ])('30 % more time on the third side, with a threshold of $threshold: $outcome', ({ threshold, outcome }) => {
   const sides = [baseline, sideWith({}), sideWith({ mcsNs: always(130) })];
-  const comparison = compareSides(sides, { reference: null, isSameMachine: false, threshold });
+  const comparison = compareVersions(sides, { threshold });
   expect(gateOf(sides, comparison, []).outcome).toBe(outcome);
 });

@@ -1,15 +1,16 @@
 /** A lab's tables and findings on several machines, whose times are known. */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { clearlyLargest } from '../../src/compare/machines/findings.ts';
-import { caveats } from '../../src/compare/shared/words.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import type { ShownTable } from '../../src/results/values/shown-table.ts';
 import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
-import { onMachines, rounded } from './lab-screens.ts';
+import { caveatsOf } from './compare-sides.ts';
+import { onMachines, rounded, speedupsIn } from './lab-screens.ts';
 
 type Shown = Awaited<ReturnType<typeof onMachines>>;
 
@@ -17,8 +18,11 @@ const rings = await plannedFor(['ringbuf']);
 const ringRun = (ns: Record<string, number>) => concludedFrom(rings, (name) => ns[name] ?? 100);
 const cached = (ns: number) => ringRun({ 'spsc-cached': ns });
 
-const textsOf = (table: ShownTable | undefined, name: string) =>
-  table!.rows.find((row) => row.name === name)!.values.map((text) => rounded(text ?? ''));
+function textsOf(table: ShownTable | undefined, name: string): string[] {
+  const row = table!.rows.find((own) => own.name === name)!;
+  return [...row.values.map((text) => rounded(text ?? '')), ...speedupsIn(row)];
+}
+
 const factorsOf = ({ labs }: Shown, at = 0) =>
   labs[0].findings[at].factors.map((factor) => factor && Number(factor.estimate.toPrecision(2)));
 const largestOf = ({ labs, comparison }: Shown) => clearlyLargest(labs[0].findings[0], comparison);
@@ -86,7 +90,7 @@ describe('one lab', () => {
   test('a disturbance gets a notice only if it hit a value that is shown', async () => {
     const noticesFor = async (subject: string) => {
       const shown = await onMachines(changed(cached(5), subject, { lostShare: 0.12 }), cached(20));
-      return [shown.notices, caveats(shown.comparison)].map((texts) => texts.some((text) => text.includes('12 %')));
+      return [shown.notices, caveatsOf(shown.comparison)].map((texts) => texts.some((text) => text.includes('12 %')));
     };
     expect(await noticesFor('spsc-cached')).toEqual([true, true]);
     expect(await noticesFor('ringbuf-js')).toEqual([false, true]);

@@ -5,13 +5,14 @@ import SUITE from '../../labs/suite.ts';
 import { printComparison } from '../../src/cli/results/compare-print.ts';
 import { answerFor } from '../../src/compare/answer.ts';
 import { renderMarkdown } from '../../src/compare/files/markdown.ts';
-import { speedVerdict } from '../../src/compare/machines/headline.ts';
+import { speedVerdict } from '../../src/compare/machines/key-row-verdict.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
 import { leadIn } from '../../src/compare/shared/cases/leads.ts';
-import { gateOf } from '../../src/compare/shared/compare-cases.ts';
 import type { Side } from '../../src/compare/shared/runs/read-sides.ts';
-import { keyTable } from '../../src/compare/shared/tables/time-tables.ts';
+import { keyTable } from '../../src/compare/shared/tables/key-table.ts';
 import { costRows } from '../../src/compare/shared/words.ts';
+import { compareVersions } from '../../src/compare/versions/compare-versions.ts';
+import { gateOf } from '../../src/compare/versions/gate.ts';
 import { shortTimes } from '../../src/io/quantity.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { createRandom } from '../../src/stats/random.ts';
@@ -93,7 +94,7 @@ test('copies of the same runs are equal, also if one side has more labs with the
   expect(comparison.labs.map(({ lab }) => lab)).toEqual(['latency', 'ringbuf']);
   expect(new Set(comparison.keyRows.flatMap(({ speed }) => speed.map((one) => one?.estimate)))).toEqual(new Set([1]));
   expect(comparison.bestStrategies?.filter(({ verdict }) => verdict === 'differs')).toEqual([]);
-  expect((await answerFor(sides, { isSameMachine: true })).comparison.means).toMatchObject({ labs: 2, speed: [1, 1] });
+  expect((await answerFor(sides, { question: 'versions' })).comparison.means).toMatchObject({ labs: 2, speed: [1, 1] });
 });
 
 test('a detail in an algorithm’s label does not change the lab’s key row', async () => {
@@ -132,7 +133,7 @@ test('a queue that no longer keeps up fails the gate', async () => {
     });
     return sideOf(runs.map(({ record }) => ({ ...record, cells: record.cells.slice(0, 2).map(open) })));
   });
-  const { outcome, findings } = gateOf(sides, await compare(sides), []);
+  const { outcome, findings } = gateOf(sides, compareVersions(sides), []);
   expect([outcome, findings[0].items[0]]).toEqual(['slower', expect.stringContaining(': saturated')]);
 });
 
@@ -179,7 +180,7 @@ describe('two labs', () => {
     const bars = renderComparison(await answerFor(sides)).matchAll(/<rect width="([\d.]+)%/g);
     expect([...bars].map(([, width]) => Number(width))).toEqual([25, 100, 25, 100]);
     expect(await printed(sides)).toMatch(
-      /m0 is 4\.0x as fast as m1.*m0’s speedup.*100 ns \S+ +400 ns \S+ +4\.0x.*m0’s speedup.* 4\.0x/s,
+      /m0 is 4\.0x as fast as m1.*speedup over m1.*100 ns \S+ 4\.0x \S+ +400 ns.*speedup over m1.* 4\.0x/s,
     );
   });
 });

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { answerFor } from '../../src/compare/answer.ts';
 import { chartsOf } from '../../src/compare/collect/charts.ts';
 import { Collection } from '../../src/compare/collect/collection.ts';
+import { compareMachines, machineSections } from '../../src/compare/machines/compare-machines.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
 import { casesOf } from '../../src/compare/shared/cases/cases.ts';
-import { matchSides } from '../../src/compare/shared/cases/match-cells.ts';
-import { compareSides, sectionsOf } from '../../src/compare/shared/compare-cases.ts';
+import { matchMachines } from '../../src/compare/shared/cases/match-cells.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import type { Effort, LabSpec } from '../../src/lab/spec.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
@@ -14,7 +14,6 @@ import { withoutLibraries } from './page-text.ts';
 import { sideOf } from './series.ts';
 
 const MACHINES = { 4: { coresPerL3: 4 }, 88: { packages: 2, coresPerL3: 22, threadsPerCore: 2 } };
-const OPTIONS = { reference: null, isSameMachine: false };
 const labs = await findLabs();
 let runsMade = 0;
 
@@ -48,7 +47,7 @@ test.for(crowding)('$name: what a large machine oversubscribes has the same key 
   const crowded = casesOf(large).filter(({ role }) => role === 'oversubscribed');
   expect(crowded.length).toBeGreaterThan(0);
   expect(crowded.map(({ key }) => key).filter((key) => !keys.has(key))).toEqual([]);
-  const alone = matchSides(sidesOf(large, small), false).filter(({ occurrences }) => occurrences[1].length === 0);
+  const alone = matchMachines(sidesOf(large, small)).filter(({ occurrences }) => occurrences[1].length === 0);
   expect(alone.filter(({ key }) => crowded.some((one) => one.key === key))).toEqual([]);
 });
 
@@ -59,7 +58,7 @@ test('oversubscribed locks compare in either order, with what each side used', (
     [sidesOf(small, large), setups],
     [sidesOf(large, small), setups.toReversed()],
   ] as const) {
-    const { tables, notes } = compareSides(sides, OPTIONS);
+    const { tables, notes } = compareMachines(sides);
     const table = tables.find(({ section, quantity }) => section === 'crowded' && quantity === 'cost');
     expect(table?.title).toBe('Oversubscribed');
     expect(table?.rows[0].sides.map((side) => side?.setup)).toEqual(expected);
@@ -70,11 +69,11 @@ test('oversubscribed locks compare in either order, with what each side used', (
 test("a case on two CPUs is a row of its curve's section", () => {
   const [small, large] = [runOf(counters, 4, 'default'), runOf(counters, 88, 'default')];
   for (const sides of [sidesOf(small, large), sidesOf(large, small)]) {
-    const [adding, ...others] = sectionsOf(sides, compareSides(sides, OPTIONS));
+    const [adding, ...others] = machineSections(sides, compareMachines(sides));
     expect(others.map(({ section }) => section.id)).not.toContain('adding-crowded');
     expect(adding.rows.map(({ result }) => result.label)).toContain('fetch-add (oversubscribed)');
   }
-  const twins = compareSides(sidesOf(large, runOf(counters, 88, 'default')), OPTIONS);
+  const twins = compareMachines(sidesOf(large, runOf(counters, 88, 'default')));
   expect(twins.tables.map(({ title }) => title)).toContainEqual(expect.stringMatching(/oversubscribed on 2 CPUs$/));
 });
 
@@ -110,7 +109,7 @@ test.for(['locks', 'barriers', 'counters'])(
 );
 
 test('"one thread per CPU" stays where all sides used all CPUs', () => {
-  const { tables } = compareSides(sidesOf(runOf('counters', 4, 'default'), runOf('counters', 88, 'default')), OPTIONS);
+  const { tables } = compareMachines(sidesOf(runOf('counters', 4, 'default'), runOf('counters', 88, 'default')));
   expect(tables.flatMap(({ rows }) => rows.map(({ label }) => label))).toContain('fetch-add (one thread per CPU)');
 });
 
@@ -125,7 +124,7 @@ test('cases on a simulated network do not count in the mean speed of a machine',
     return cell.simulatedNetwork ? cell : { ...cell, trials: slower };
   });
   const sides = [sideOf([run]), sideOf([{ ...run, runId: 'slower', cells }])];
-  const [{ speed, cases }] = compareSides(sides, OPTIONS).labs;
+  const [{ speed, cases }] = compareMachines(sides).labs;
   expect(speed[1]).toBeCloseTo(0.5);
   expect(cases).toBe(cells.filter(({ simulatedNetwork }) => !simulatedNetwork).length);
 });

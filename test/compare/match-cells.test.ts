@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { casesOf } from '../../src/compare/shared/cases/cases.ts';
-import { matchSides } from '../../src/compare/shared/cases/match-cells.ts';
+import { matchMachines, matchVersions } from '../../src/compare/shared/cases/match-cells.ts';
 import { machineIdentity } from '../../src/compare/shared/runs/machine-identity.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { withPlans } from '../results/sample.ts';
@@ -8,7 +8,7 @@ import { runOn, sideOf } from './series.ts';
 
 /** `section: threads of each side` for the cases of one subject that all sides have. */
 function matched(isOneMachine: boolean, ...sides: LabResult[][]): string[] {
-  return matchSides(sides.map(sideOf), isOneMachine)
+  return (isOneMachine ? matchVersions : matchMachines)(sides.map(sideOf))
     .filter(({ cell, occurrences }) => cell.subject === 'ticket' && occurrences.every(({ length }) => length > 0))
     .map(
       ({ section, occurrences }) =>
@@ -53,7 +53,7 @@ test('a parameter that only one version has does not prevent a match, and the ot
     const cells = reads.map((share) => ({ ...run.cells[0], id: `${share}`, params: { share, ...added } }));
     return sideOf([withPlans({ ...run, cells, sections: [{ ...run.sections[0], cells: cells.map(({ id }) => id) }] })]);
   };
-  const matches = matchSides([withReads({}, 50, 90), withReads({ steps: 0 }, 99, 90)], false);
+  const matches = matchMachines([withReads({}, 50, 90), withReads({ steps: 0 }, 99, 90)]);
   expect(matches.map(({ occurrences }) => occurrences.map(([one]) => one?.cell.id ?? '–').join())).toEqual([
     '50,–',
     '90,90',

@@ -30,7 +30,7 @@ const steady = (ns: number): LabResult => runWith(Array(6).fill(ns));
 
 function latenciesOf(runs: readonly LabResult[]): { median: number; p99: number | undefined; inLab: number } {
   const occurrences = runs.map((record) => ({ cell: record.cells[0], record }));
-  const figure = costsOf(occurrences, false).figure!;
+  const figure = costsOf(occurrences).figure!;
   return {
     median: figure.estimate,
     p99: p99Of(occurrences, figure),

@@ -1,4 +1,5 @@
 /** Whatever depends on the distance between the CPUs says so, on invented runs of a host that moves them. */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -10,7 +11,6 @@ import { collect } from '../../src/compare/collect/collect.ts';
 import { renderCollection } from '../../src/compare/collect/page.ts';
 import { renderMarkdown } from '../../src/compare/files/markdown.ts';
 import { writeIndex } from '../../src/compare/index-page/write-index.ts';
-import { gateOf } from '../../src/compare/shared/compare-cases.ts';
 import { renderPage } from '../../src/report/page/page.ts';
 import type { Cell, LabResult, Trial } from '../../src/results/format/schema.ts';
 import { otherDistanceRatio } from '../../src/results/text/distance-text.ts';
@@ -116,8 +116,8 @@ test('a gate on different processors says that first, and does not blame the dis
     const machine = { ...run.machine, cpu: { ...run.machine.cpu, model: ['Alpha', 'Beta'][at] } };
     return sideOf([{ ...run, runId: `${at}`, machine }]);
   });
-  const answer = await answerFor(sides, { isSameMachine: true });
-  const comparison = { ...answer.comparison, gate: gateOf(answer.sides, answer.comparison, []) };
+  const answer = await answerFor(sides, { question: 'versions', gate: { problems: [], isStrict: false } });
+  const { comparison } = answer;
   const [, first, second] = renderMarkdown({ ...answer, comparison }).split('\n\n');
   expect([first, second]).toEqual([
     expect.stringMatching(/processors differ.*Alpha.*Beta/),

@@ -1,10 +1,9 @@
 import { parse } from 'csv-parse/sync';
 import { expect, test } from 'vitest';
+import { answerFor } from '../../src/compare/answer.ts';
 import { cellTable, trialTable } from '../../src/compare/files/run-csv.ts';
-import { compareSides } from '../../src/compare/shared/compare-cases.ts';
 import type { Side } from '../../src/compare/shared/runs/read-sides.ts';
-import { haveUnclearNames, sideTitles } from '../../src/compare/shared/runs/side-names.ts';
-import { screenTitle } from '../../src/compare/shared/words.ts';
+import { haveUnclearNames, machineTitles, versionTitles } from '../../src/compare/shared/runs/side-names.ts';
 import { seriesRun } from './series.ts';
 
 const sample = seriesRun({ name: 'sample', runs: 1 }, 0);
@@ -24,7 +23,7 @@ test('a machine is named by its label, or else by its CPU', () => {
     side('b.json', 'Intel(R) Xeon(R) CPU E5-2695 v4 @ 2.10GHz'),
     side('c.json', 'Simulated: two-socket Xeon E5 v4, 44 cores'),
   ];
-  expect(sideTitles(sides, false)).toEqual(['laptop', 'Intel Xeon E5-2695 v4', 'Simulated two-socket Xeon E5 v4']);
+  expect(machineTitles(sides)).toEqual(['laptop', 'Intel Xeon E5-2695 v4', 'Simulated two-socket Xeon E5 v4']);
 });
 
 test.for([
@@ -40,7 +39,7 @@ test.for([
   ['reports/ringbuf/ID.json reports/ringbuf/ID.json', 'AMD EPYC 1,AMD EPYC 2'],
 ])('equal CPUs in %s are called %s', ([paths, names]) => {
   const sides = paths.split(' ').map((path) => side(path));
-  expect(sideTitles(sides, false).join()).toBe(names);
+  expect(machineTitles(sides).join()).toBe(names);
 });
 
 test.for([
@@ -48,7 +47,7 @@ test.for([
   ['reports/ringbuf old', 'run,old', true],
 ] as const)('the versions in %s are called %s', ([paths, names, isUnclear]) => {
   const sides = paths.split(' ').map((path) => side(path));
-  const titles = sideTitles(sides, true);
+  const titles = versionTitles(sides);
   expect([titles.join(), haveUnclearNames(sides, titles)]).toEqual([names, isUnclear]);
 });
 
@@ -58,19 +57,19 @@ test.for([
   ['mine.json', 'AMD EPYC', false],
 ] as const)('beside an EPYC, %s of an %s has an unclear name: %s', ([path, model, isUnclear]) => {
   const sides = [side(path, model), side('epyc-kvm-2c')];
-  expect(haveUnclearNames(sides, sideTitles(sides, false))).toBe(isUnclear);
+  expect(haveUnclearNames(sides, machineTitles(sides))).toBe(isUnclear);
 });
 
 test('the machines of one folder are named by their own folders, and only if their names are equal', () => {
   const sides = [side('class/ann/ID.json'), side('class/bob/ID.json'), side('class/eve/ID.json', 'Apple M2')];
   const inFolder = sides.map((own) => ({ ...own, from: 'class' }));
-  expect(sideTitles(inFolder, false)).toEqual(['ann', 'bob', 'Apple M2']);
+  expect(machineTitles(inFolder)).toEqual(['ann', 'bob', 'Apple M2']);
 });
 
-test('a given name replaces the label, and the title still tells two generations of a CPU apart', () => {
+test('a given name replaces the label, and the title still tells two generations of a CPU apart', async () => {
   const sides = [side('a.json', 'AMD EPYC', 'ci', 25), side('b.json', 'AMD EPYC', 'ci', 26)];
   const named = sides.map((own, at) => ({ ...own, givenName: ['rented', 'bought'][at] }));
-  const title = screenTitle(compareSides(named, { reference: null, isSameMachine: false }));
+  const title = (await answerFor(named, { question: 'machines' })).words.screenTitle;
   expect(title).toMatch(/rented \(AMD EPYC family 25.* bought \(AMD EPYC family 26/);
 });
 

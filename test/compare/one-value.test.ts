@@ -4,9 +4,10 @@ import { expect, test } from 'vitest';
 import { caseTimes } from '../../src/compare/ci/case-times.ts';
 import { chartsOf } from '../../src/compare/collect/charts.ts';
 import { Collection } from '../../src/compare/collect/collection.ts';
-import { compareSides } from '../../src/compare/shared/compare-cases.ts';
 import type { Against } from '../../src/compare/shared/schema.ts';
-import { costRows, verdictText } from '../../src/compare/shared/words.ts';
+import { costRows } from '../../src/compare/shared/words.ts';
+import { compareVersions } from '../../src/compare/versions/compare-versions.ts';
+import { verdictText } from '../../src/compare/versions/verdict.ts';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import { costTexts } from '../../src/report/terminal/native-text.ts';
 import { caseValue } from '../../src/results/values/case-value.ts';
@@ -20,7 +21,7 @@ import { sideOf } from './series.ts';
 const [before, after] = ['locks-1', 'locks-2'].map((series) =>
   [1, 2, 3, 4, 5].map((run) => recordedRun(`${series}/${run}`)),
 );
-const comparison = compareSides([sideOf(before), sideOf(after)], { reference: null, isSameMachine: false });
+const comparison = compareVersions([sideOf(before), sideOf(after)]);
 const rounded = (values: readonly (number | null)[]) => values.map((value) => Number(value?.toPrecision(9)));
 
 test.for([2, 5, 10])('%i runs have one value and one interval in a series, export, trend and collect', (count) => {

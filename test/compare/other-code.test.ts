@@ -10,11 +10,13 @@ import { summaryOf } from '../../src/compare/collect/summary.ts';
 import { timeText } from '../../src/compare/collect/times-table.ts';
 import { summaryNotes } from '../../src/compare/collect/words.ts';
 import { renderMarkdown } from '../../src/compare/files/markdown.ts';
-import { compareSides, gateOf } from '../../src/compare/shared/compare-cases.ts';
-import { speedAndVerdict } from '../../src/compare/shared/tables/case-text.ts';
-import { caveats, costRows } from '../../src/compare/shared/words.ts';
+import { costRows } from '../../src/compare/shared/words.ts';
+import { compareVersions } from '../../src/compare/versions/compare-versions.ts';
+import { gateOf } from '../../src/compare/versions/gate.ts';
+import { versionCaseTable } from '../../src/compare/versions/tables.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { collectionOf } from './class.ts';
+import { caveatsOf } from './compare-sides.ts';
 import { runOn, series, sideOf } from './series.ts';
 
 type Hash = 'subjectCodeHash' | 'scenarioCodeHash';
@@ -34,7 +36,7 @@ function run(label: string, changed: readonly string[] = [], hash: Hash = 'subje
 
 async function compare(runs: readonly LabResult[], isSameMachine = false) {
   const sides = runs.map((record) => sideOf([record]));
-  return (await answerFor(sides, { isSameMachine })).comparison;
+  return (await answerFor(sides, isSameMachine ? { question: 'versions' } : {})).comparison;
 }
 
 describe('compare', () => {
@@ -46,7 +48,7 @@ describe('compare', () => {
       expect(new Set([...speeds, ...comparison.means.speed].map((speed) => speed?.toFixed(2)))).toEqual(
         new Set(['1.00']),
       );
-      expect(caveats(comparison).join(' ')).toContain('different code in 3 cases, of mcs. The means leave them out.');
+      expect(caveatsOf(comparison).join(' ')).toContain('different code in 3 cases, of mcs. The means leave them out.');
     },
   );
 
@@ -69,8 +71,6 @@ describe('compare', () => {
 });
 
 describe('a changed benchmark loop on one machine', () => {
-  const options = { reference: null, isSameMachine: false };
-
   function withLoop(name: string, scenarioCodeHash: string, factor: number, runs = 6) {
     const side = series({ name, runs, isIntact: true, factor: () => factor });
     const records = side.runs.map(({ record }) => ({
@@ -86,7 +86,8 @@ describe('a changed benchmark loop on one machine', () => {
     expect(comparison.means.speed[1]).toBeCloseTo(1);
     expect(comparison.warnings.join()).toContain('The benchmark loop has changed in 3 cases, of mcs.');
     const row = costRows(comparison).find(({ subject }) => subject === 'mcs')!;
-    expect(speedAndVerdict(row, 1, comparison)[0]).toBe('4.00x, other loop');
+    const table = versionCaseTable({ ...comparison, isSameMachine: true }, '', [{ name: '', row, runs: [] }]);
+    expect(table.rows[0].values[2]).toBe('4.00x, other loop');
   });
 
   test('gives no speedup in the headline if it concerns all cases', async () => {
@@ -99,7 +100,7 @@ describe('a changed benchmark loop on one machine', () => {
     [2, 'slower', 'slower'],
   ])('with %s times the time is %s, and the gate says %s', (factor, verdict, outcome) => {
     const sides = [withLoop('before', 'old', 1), withLoop('after', 'new', factor)];
-    const comparison = compareSides(sides, options);
+    const comparison = compareVersions(sides);
     expect(new Set(costRows(comparison).map(({ against }) => against[0].verdict))).toEqual(new Set([verdict]));
     expect(gateOf(sides, comparison, []).outcome).toBe(outcome);
   });

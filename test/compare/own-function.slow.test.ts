@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { answerFor } from '../../src/compare/answer.ts';
-import { keyTable } from '../../src/compare/shared/tables/time-tables.ts';
+import { keyTable } from '../../src/compare/shared/tables/key-table.ts';
 import { scriptedRun } from '../lab/function/scripted-run.ts';
 import { sideOf } from './series.ts';
 

@@ -40,10 +40,10 @@ describe.each([
   ['a suite', suite],
 ])('beside reference machines, the headline of %s', (_, runs) => {
   test.each([
-    [[5], /^EPYC family 4 is 5\.0x.* as fast as ref-0 /],
-    [[0.2], /^EPYC family 4 takes 5\.0x.* as long as ref-0 /],
-    [[1], /^EPYC family 4 is /],
-    [[0.2, 10], /^EPYC family 4 takes 5\.0x.* as long as ref-0 .*EPYC family 4 is 10x.* as fast as ref-1 /],
+    [[5], /^yours is 5\.0x.* as fast as ref-0 /],
+    [[0.2], /^yours takes 5\.0x.* as long as ref-0 /],
+    [[1], /^(?:Neither )?yours (?:is not|nor ref-0 is) clearly/],
+    [[0.2, 10], /^yours takes 5\.0x.* as long as ref-0 .*yours is 10x.* as fast as ref-1 /],
   ])('begins with the own run, if they take %j times as long', async (factors, headline) => {
     const others = factors.map((factor, at) => reference(`ref-${at}`, runs, factor));
     const { lead, comparison, main } = await shownComparison([machineWith('mine', runs, 1), ...others]);
@@ -59,10 +59,10 @@ test.each([2, 4])(
     const { answer, main } = await shownComparison(
       [1, 2, 3, 4].slice(0, count).map((at) => machineWith(`m${at}`, suite, at)),
     );
-    for (const { rows } of [main!, mainSlide(mainTable(answer), answer)!.table]) {
-      const labs = rows.flatMap(({ name }) => /^(\w+): /.exec(name)?.[1] ?? []);
-      expect(labs).toEqual(['ringbuf', 'locks', 'counters', 'barriers']);
-    }
+    expect(main!.rows.slice(0, 4).map(({ name }) => name)).toEqual(['ring', 'lock', 'counter', 'barrier']);
+    const { rows } = mainSlide(mainTable(answer), answer)!.table;
+    const labs = rows.flatMap(({ name }) => /^(\w+): /.exec(name)?.[1] ?? []);
+    expect(labs).toEqual(['ringbuf', 'locks', 'counters', 'barriers']);
   },
 );
 

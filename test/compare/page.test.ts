@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { printComparison } from '../../src/cli/results/compare-print.ts';
 import { answerFor } from '../../src/compare/answer.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
-import { gateOf } from '../../src/compare/shared/compare-cases.ts';
 import type { Side } from '../../src/compare/shared/runs/read-sides.ts';
-import { caveats } from '../../src/compare/shared/words.ts';
+import { gateOf } from '../../src/compare/versions/gate.ts';
 import { textWidth } from '../../src/io/text-width.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { caveatsOf } from './compare-sides.ts';
 import { chartsOf, withoutLibraries } from './page-text.ts';
 import { hostileSides, runOn, series, sideOf, smallAndLarge } from './series.ts';
 
@@ -47,7 +47,7 @@ test('where the main section failed on a side, the headline is about the next on
     return sideOf([{ ...run, cells }]);
   });
   expect((await compare(sides)).headline).toContain('With 8 threads on each machine, 100 is 2.0x as fast as 200');
-  expect(caveats(await compare(sides))).toContain('2 benchmarks worked for 100, but failed for 200.');
+  expect(caveatsOf(await compare(sides))).toContain('2 benchmarks worked for 100, but failed for 200.');
 });
 
 test('runs that only count outcomes compare by their reorderings, but pass no gate', async () => {

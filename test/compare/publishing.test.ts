@@ -112,7 +112,7 @@ describe('three machines with three runs each', async () => {
 
   test('have all these intervals in the Markdown and on the page', () => {
     const row =
-      /spsc-cached\b.*20\.0 M\/s \(15\.[78]–25\.3\).* M\/s \(7\.8\d–12\.[67]\).*2\.0x \(1\.6–2\.5\).*5\.0x \(4\.0–6\.2\)/;
+      /spsc-cached\b.*20\.0 M\/s \(15\.[78]–25\.3\) +2\.0x \(1\.6–2\.5\).* M\/s \(7\.8\d–12\.[67]\).*5\.0x \(4\.0–6\.2\)/;
     expect(shown.markdown()).toMatch(row);
     expect(shown.page().replaceAll(/<[^>]+>/g, '')).toMatch(row);
   });

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import SUITE from '../../labs/suite.ts';
 import { answerFor } from '../../src/compare/answer.ts';
-import { compareSides } from '../../src/compare/shared/compare-cases.ts';
+import { compareMachines } from '../../src/compare/machines/compare-machines.ts';
 import { readNamed, type Side } from '../../src/compare/shared/runs/read-sides.ts';
 import { referenceNames, referenceSide } from '../../src/compare/shared/runs/reference-runs.ts';
 import { BASIC_COST_IDS } from '../../src/results/values/basic-costs.ts';
@@ -26,8 +26,7 @@ test('the interval from one run of each contains the ratio from all runs in at l
   const truth = fromAll.speed[0]!.estimate;
   const pairs = epyc.runs.flatMap((a) => xeon.runs.map((b) => [a, b].map((run) => ({ from: run.path, runs: [run] }))));
   expect(pairs.length).toBeGreaterThanOrEqual(21);
-  const options = { reference: null, isSameMachine: false };
-  const leads = pairs.map((pair) => compareSides(pair, options).keyRows[0].speed[0]!);
+  const leads = pairs.map((pair) => compareMachines(pair).keyRows[0].speed[0]!);
   expect(leads.filter(({ low, high }) => low! <= truth && truth <= high!).length / pairs.length).toBeGreaterThan(0.9);
 }, 120_000);
 

@@ -50,7 +50,7 @@ describe.each([
 
   test('gives the rule for ties, and so does the page', async () => {
     const { screen, page } = await onMachines(...runs);
-    expect(screen(200).join('\n')).toContain('within 1.25x of it on every machine tie');
-    expect(page()).toContain('within 1.25x of it on every machine tie');
+    expect(screen(200).join('\n')).toContain('ties if it is within 1.25x of the fastest on every machine');
+    expect(page()).toContain('ties if it is within 1.25x of the fastest on every machine');
   });
 });

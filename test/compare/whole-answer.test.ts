@@ -30,7 +30,7 @@ describe('the best strategy', () => {
     );
   });
 
-  test('each machine has its fastest time, beside the strategies that tie for it everywhere', async () => {
+  test('each machine has the time of a strategy that ties everywhere', async () => {
     const planned = await defaultPlan('locks', '--backend', 'wasm');
     const run = (scale: number) =>
       concludedFrom(planned, (name, { threads }) => {
@@ -39,13 +39,21 @@ describe('the best strategy', () => {
       });
     const { paragraphs, screen, comparison } = await onMachines(run(1), run(4));
     expect(paragraphs[1]).toBe('For each of the 6 workloads, the same lock wins or ties on both machines.');
-    expect(screen().filter((line) => /tas\* and futex\* tie +1\.0 ms +4\.0 ms$/.test(line))).toHaveLength(5);
-    expect(screen(200).join('\n')).toMatch(/in WebAssembly.*ticket and futex\* .*\* .* can starve a thread/s);
+    expect(screen().filter((line) => /tas\* \(tied with futex\*\) +1\.0 ms +4\.0 ms$/.test(line))).toHaveLength(5);
+    expect(screen(200).join('\n')).toMatch(/in WebAssembly.*ticket \(tied with futex\*\) .*\* .* can starve a thread/s);
     expect(comparison.bestStrategies?.[0]).toMatchObject({
       sharedTies: ['ticket', 'futex'],
       canStarve: ['futex'],
       sides: [{ best: 'ticket' }, { best: 'ticket', fastest: { name: 'ticket', value: '4.0 ms' } }],
     });
+  });
+
+  test('a row has the time of the strategy that it names, also where another one is slightly faster', async () => {
+    const planned = await defaultPlan('locks', '--backend', 'wasm');
+    const run = (times: Record<string, number>) => concludedFrom(planned, (name) => times[name] ?? 9e6);
+    const { screen } = await onMachines(run({ mcs: 1.2e6, tas: 1e6 }), run({ mcs: 2e6 }));
+    const lines = screen(200).filter((line) => / mcs +\S+ ms +\S+ ms$/.test(line));
+    expect(new Set(lines.map((line) => line.split(/ {2,}/).slice(-2).join()))).toEqual(new Set(['1.2 ms,2.0 ms']));
   });
 
   test.each([
@@ -66,8 +74,8 @@ describe('the best strategy', () => {
   });
 
   test('a noisy winner is marked', async () => {
-    const { screen } = await onMachines(ringRun({ 'spsc-cached': noisy(5, 3) }), ringRun({ 'spsc-padded': 5 }));
-    expect(screen().join('\n')).toMatch(/spsc-cached +~\d.*~ marks a noisy value/s);
+    const { tableLines } = await onMachines(ringRun({ 'spsc-cached': noisy(5, 3) }), ringRun({ 'spsc-padded': 5 }));
+    expect(tableLines(80).join('\n')).toMatch(/spsc-cached +~\d.*~ marks a noisy value/s);
   });
 
   test('a change in a further table is the headline', async () => {

@@ -13,7 +13,6 @@ import { collect } from '../../src/compare/collect/collect.ts';
 import { timeNs } from '../../src/compare/collect/timings.ts';
 import { summaryNotes } from '../../src/compare/collect/words.ts';
 import { trialTable } from '../../src/compare/files/run-csv.ts';
-import { gateOf } from '../../src/compare/shared/compare-cases.ts';
 import { findMovedLabs, labDistanceNotes } from '../../src/compare/shared/runs/common-distance.ts';
 import { readNamed } from '../../src/compare/shared/runs/read-sides.ts';
 import { resultsAfter } from '../../src/course/predict/results.ts';
@@ -184,8 +183,8 @@ describe('runs of one machine', () => {
   });
 
   test('say so beside each speed that fails the regression gate', async () => {
-    const { sides, comparison } = await answerFor([near, far].map(({ record }) => sideOf([record])));
-    const gate = gateOf(sides, comparison, [], { isStrict: false });
+    const sides = [near, far].map(({ record }) => sideOf([record]));
+    const { gate } = (await answerFor(sides, { gate: { problems: [], isStrict: false } })).comparison;
     expect(JSON.stringify(gate)).toMatch(/speed 0\.25.*?, with the CPUs at another distance/);
   });
 

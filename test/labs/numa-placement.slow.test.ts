@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import numa from '../../labs/numa/lab.ts';
 import { Collection } from '../../src/compare/collect/collection.ts';
 import { cellTable, trialTable } from '../../src/compare/files/run-csv.ts';
-import { compareSides } from '../../src/compare/shared/compare-cases.ts';
+import { compareVersions } from '../../src/compare/versions/compare-versions.ts';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import { renderTable } from '../../src/report/terminal/table.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
@@ -87,9 +87,7 @@ test('a series is marked by its worst run', async () => {
 test('comparisons, collections and CSV files have the mark of any run', async () => {
   const runs = [await run(), await run(once(UNKNOWN))].map((record) => ({ path: '', sha256: '', record }));
   const sides = runs.map((one) => ({ from: '', runs: [one] }));
-  expect(JSON.stringify(compareSides(sides, { reference: null, isSameMachine: true }).tables)).toContain(
-    `${REMOTE} (memory unverified)`,
-  );
+  expect(JSON.stringify(compareVersions(sides).tables)).toContain(`${REMOTE} (memory unverified)`);
   const collection = new Collection();
   for (const { record } of runs) collection.add(record, { path: '', file: '', student: 'anna', isLoose: true });
   const [latency] = collection.comparisons.values();

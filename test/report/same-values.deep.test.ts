@@ -60,6 +60,6 @@ describe('comparisons', () => {
   test('two runs on one machine', async () => {
     const repeats = [...files].filter(([path]) => basename(dirname(path)) === 'ringbuf').slice(0, 2);
     const sides = await Promise.all(repeats.map(([, runs]) => sideFor(runs)));
-    expectSameComparedValues(await answerFor(sides, { isSameMachine: true }));
+    expectSameComparedValues(await answerFor(sides, { question: 'versions' }));
   });
 });

@@ -1,9 +1,10 @@
 /** Reads a page as a user would, and holds it against the screen's tables and against its own CSV files. */
+
 import { parse } from 'csv-parse/sync';
 import { expect } from 'vitest';
 import { screenOf } from '../../src/cli/lab/print.ts';
-import type { Answer } from '../../src/compare/answer.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
+import type { Answer } from '../../src/compare/shown-answer.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import type { SavedChart } from '../../src/report/charts/view.ts';
 import { chartEntries } from '../../src/report/page/chart-entries.ts';

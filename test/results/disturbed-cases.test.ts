@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import speedup from '../../labs/speedup/lab.ts';
-import { compareSides } from '../../src/compare/shared/compare-cases.ts';
+import { compareVersions } from '../../src/compare/versions/compare-versions.ts';
 import { conclude } from '../../src/lab/conclude/conclude.ts';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import { OtherPrograms } from '../../src/lab/measure/other-programs.ts';
@@ -114,10 +114,7 @@ test('a regression between runs has a verdict only if the disturbance cannot exp
     }),
   });
   const verdictAt = (factor: number, lostShare: number) => {
-    const { tables } = compareSides([side('a', 1, 0), side('b', factor, lostShare)], {
-      reference: null,
-      isSameMachine: true,
-    });
+    const { tables } = compareVersions([side('a', 1, 0), side('b', factor, lostShare)]);
     return tables[0].rows[0].against[0];
   };
   expect([verdictAt(1.3, 0), verdictAt(1.3, 0.25), verdictAt(2, 0.25)]).toMatchObject([

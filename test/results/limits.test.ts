@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { compareSides, gateOf } from '../../src/compare/shared/compare-cases.ts';
+import { compareVersions } from '../../src/compare/versions/compare-versions.ts';
+import { gateOf } from '../../src/compare/versions/gate.ts';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
 import { shownWarnings } from '../../src/report/page/warnings.ts';
 import { whyBelowLimit, withLimitsChecked } from '../../src/results/caveats/limits.ts';
@@ -78,6 +79,6 @@ test('a baseline below its limit makes the gate inconclusive, and is no regressi
   const [{ id }] = after.runs[0].record.cells;
   const before = series({ name: 'before', runs: 6, isIntact: true, factor: (cell) => (cell.id === id ? 0.5 : 1) });
   const sides = [sideOf(before.runs.map(({ record }) => withImpossible(record, id))), after];
-  const gate = gateOf(sides, compareSides(sides, { reference: null, isSameMachine: true }), []);
+  const gate = gateOf(sides, compareVersions(sides), []);
   expect(gate).toMatchObject({ outcome: 'undecided', findings: [{ items: [`${id}: below limit`] }] });
 });

@@ -49,7 +49,7 @@ export async function compareNodeVersions(lab: LabSpec, request: LabRequest, arg
   if (unsaved) throw new UsageError(unsaved.saved.error);
 
   output.line();
-  const flags = ['--out', parent, ...(args.has('verbose') ? ['--verbose'] : [])];
+  const flags = ['--same-machine', '--out', parent, ...(args.has('verbose') ? ['--verbose'] : [])];
   const { status } = spawnSync(process.execPath, [LAUNCHER, 'compare', ...folders, ...flags], {
     stdio: ['ignore', request.json ? process.stderr : 'inherit', 'inherit'],
   });

@@ -2,12 +2,12 @@
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Answer } from '../../compare/answer.ts';
 import { mainCsv } from '../../compare/files/main-csv.ts';
 import { curveSlide, mainSlide } from '../../compare/files/main-slide.ts';
 import { mainTable } from '../../compare/files/main-table.ts';
 import { renderComparison } from '../../compare/page/page.ts';
 import type { SpeedTable } from '../../compare/shared/tables/speed-table.ts';
+import type { Answer } from '../../compare/shown-answer.ts';
 import { hasChecksumIn, originOf } from '../../io/earlier-file.ts';
 import { checksumOf, PAGE, PICTURE } from '../../io/file-formats.ts';
 import { rejectForeign, updateFile, writeMarked, writeWhole } from '../../io/write.ts';

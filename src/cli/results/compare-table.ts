@@ -1,5 +1,6 @@
-/** Prints the tables of a comparison, with as many of their confidence intervals as the terminal has room for. */
-import { RANGES_NOTE } from '../../compare/shared/tables/speed-table.ts';
+/** Prints the tables of a comparison. */
+
+import { RANGES_NOTE, withInlineFactors } from '../../compare/shared/tables/speed-table.ts';
 import { NO_BREAK_SPACE, withUnbrokenNames } from '../../compare/shared/tables/unbroken-names.ts';
 import { hasRoomForNames, renderOverviewTable } from '../../report/terminal/overview-table.ts';
 import { fitsBelowTable, noteParagraphs, screenTables } from '../../report/terminal/screen-tables.ts';
@@ -7,46 +8,54 @@ import { captionWithNotes, withColumns } from '../../results/values/overview-tab
 import { type ShownTable, withIntervals } from '../../results/values/shown-table.ts';
 import { paragraph, type TextOutput } from '../terminal/output-text.ts';
 
-export function printTable(output: TextOutput, table: ShownTable): void {
-  printParts(output, fittedParts(withUnbrokenNames(table), output.columns), [captionWithNotes(table)]);
+/** Prints the table with all its notes, and with its confidence intervals. */
+export function printTable(output: TextOutput, whole: ShownTable): void {
+  print(output, withFittingIntervals(withFilledColumns(whole), output), [captionWithNotes(whole)]);
 }
 
-/** Prints the table as the default screen shows it. */
+/** If the terminal is too narrow, a factor stands below its value. Values without factors lose their intervals instead. */
+function withFittingIntervals(plain: ShownTable, output: TextOutput): ShownTable {
+  const table = withIntervals(plain);
+  const inline = withInlineFactors(table);
+  if (fits(inline, output)) return inline;
+  return hasFactors(table) ? withFactorRows(table) : plain;
+}
+
+/** Prints the table as the default screen shows it. Values without factors keep their intervals if there is room. */
 export function printScreenTable(output: TextOutput, whole: ShownTable): void {
-  const [{ table, notes }] = screenTables([whole]);
-  const parts = fittedParts(withUnbrokenNames(table), output.columns);
-  const hasRanges = parts.some((part) => part.hasIntervals) && fitsBelowTable([...notes, RANGES_NOTE]);
-  printParts(output, parts, noteParagraphs(hasRanges ? [...notes, RANGES_NOTE] : notes));
+  const [{ table: shown, notes }] = screenTables([whole]);
+  const table = withFilledColumns(shown);
+  const isOfSides = table.columns.some(({ series }) => series !== undefined);
+  const hasIntervals = table.rows.some(({ figures }) => figures.some((figure) => figure?.low != null));
+  const showsRanges = isOfSides && hasIntervals && !hasFactors(table) && fits(withIntervals(table), output);
+  const all = showsRanges && fitsBelowTable([...notes, RANGES_NOTE]) ? [...notes, RANGES_NOTE] : notes;
+  print(output, showsRanges ? withIntervals(table) : withInlineFactors(table), noteParagraphs(all));
 }
 
-interface Part {
-  readonly table: ShownTable;
-  readonly hasIntervals: boolean;
+function fits(table: ShownTable, { columns }: TextOutput): boolean {
+  return hasRoomForNames(withUnbrokenNames(table), columns);
 }
 
-function printParts(output: TextOutput, parts: readonly Part[], notes: readonly string[]): void {
-  for (const line of parts.flatMap(({ table }) => renderOverviewTable(table, output).split('\n')))
+function print(output: TextOutput, table: ShownTable, notes: readonly string[]): void {
+  for (const line of renderOverviewTable(withUnbrokenNames(table), output).split('\n'))
     output.line(line.replaceAll(NO_BREAK_SPACE, ' '));
   for (const text of notes.filter(Boolean)) paragraph(output, text, 'dim');
   output.line();
 }
 
-/** The intervals of the values give way first, and then those of the speedups. If that is not enough, the speedups follow the values. */
-function fittedParts(table: ShownTable, width: number): Part[] {
-  const filled = [...table.columns.keys()].filter((at) => table.rows.some(({ values }) => values[at] !== ''));
-  const { values = [], others = [] } = Object.groupBy(filled, (at) =>
-    table.columns[at].series === undefined ? 'others' : 'values',
-  );
-  const partOf = (shown: readonly number[], wanted: readonly number[]): Part => ({
-    table: withColumns(withIntervals(table, wanted), shown),
-    hasIntervals: table.rows.some(({ figures }) => wanted.some((at) => figures[at]?.low != null)),
-  });
-  const firstFitting = (shown: readonly number[], choices: readonly (readonly number[])[]): Part | undefined =>
-    choices.map((wanted) => partOf(shown, wanted)).find((part) => hasRoomForNames(part.table, width));
+function hasFactors({ rows }: ShownTable): boolean {
+  return rows.some(({ styles }) => styles?.some(({ factor }) => factor !== undefined));
+}
 
-  const whole = firstFitting(filled, [filled, others, []]);
-  if (whole !== undefined) return [whole];
-  const hasSpeedups = table.rows.some(({ figures }) => others.some((at) => figures[at]));
-  if (!hasSpeedups || values.length === 0) return [partOf(filled, [])];
-  return [values, others].map((shown) => firstFitting(shown, [shown]) ?? partOf(shown, []));
+function withFilledColumns(table: ShownTable): ShownTable {
+  const filled = [...table.columns.keys()].filter((at) => table.rows.some(({ values }) => values[at] !== ''));
+  return withColumns(table, filled);
+}
+
+function withFactorRows(table: ShownTable): ShownTable {
+  const rows = table.rows.flatMap((row) => {
+    const factors = row.values.map((_, at) => row.styles?.[at].factor?.text ?? '');
+    return factors.some(Boolean) ? [row, { ...row, name: '', detail: undefined, values: factors }] : [row];
+  });
+  return { ...table, rows };
 }

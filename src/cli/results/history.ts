@@ -1,5 +1,6 @@
 /** What `export` and `trend` share on the command line. */
-import { mixedHardware, readHistory } from '../../compare/ci/read-history.ts';
+import { readHistory } from '../../compare/ci/read-history.ts';
+import { mixedHardware } from '../../compare/shared/cases/setup-notes.ts';
 import type { SidesRead } from '../../compare/shared/runs/read-sides.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { printable } from '../../io/text-width.ts';

@@ -4,8 +4,9 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { matchSides } from '../../compare/shared/cases/match-cells.ts';
+import { matchVersions } from '../../compare/shared/cases/match-cells.ts';
 import { placesOf, planCosts } from '../../compare/shared/cases/plan-tables.ts';
+import { costsWithControls } from '../../compare/shared/cases/samples.ts';
 import { sidesAtCommonDistance } from '../../compare/shared/runs/common-distance.ts';
 import { readSides } from '../../compare/shared/runs/read-sides.ts';
 import { NOISE_MODELS, recordSides } from '../../compare/versions/noise-models.ts';
@@ -124,7 +125,7 @@ async function recordedPairs(words: readonly string[]): Promise<EqualSides[]> {
   const { sides } = await readSides(words.map((word) => [word, fromCaller(word)] as const));
   if (sides.length !== 2)
     throw new UsageError(`Expected runs of one machine in each folder, found ${sides.length} sides.`);
-  const tables = planCosts(placesOf(matchSides(sidesAtCommonDistance(sides), true)), true);
+  const tables = planCosts(placesOf(matchVersions(sidesAtCommonDistance(sides))), costsWithControls);
   return tables
     .flatMap(({ rows }) => rows.map(({ samples: [a, b] }) => [a.runs, b.runs] as const))
     .filter(([a, b]) => a.length > 0 && b.length > 0);

@@ -18,7 +18,7 @@ export function caseTimes(side: Side): CaseTime[] {
   return distinctCells(side)
     .filter(([{ cell }]) => cell.outcomes === undefined)
     .map((occurrences) => {
-      const { figure, failure, runs } = costsOf(occurrences, false);
+      const { figure, failure, runs } = costsOf(occurrences);
       const roundTripsNs = virtualRoundTrips(occurrences.map(({ record }) => record));
       const excluded = exclusionIn(occurrences)?.word;
       return { ...occurrences[0], figure, failure, runs: runs.length, roundTripsNs, excluded };

@@ -1,9 +1,8 @@
 /** The runs of several files and folders by machine, for exports and trends. */
 
-import type { LabResult } from '../../results/format/schema.ts';
 import { byStart } from '../shared/runs/by-start.ts';
 import { hostKey } from '../shared/runs/machine-identity.ts';
-import { readSides, type Side, type SidesRead } from '../shared/runs/read-sides.ts';
+import { readSides, type SidesRead } from '../shared/runs/read-sides.ts';
 
 /**
  * A side for each machine, whichever paths its runs are in. Labels are ignored, as CI often uses them for commits.
@@ -18,14 +17,4 @@ export async function readHistory(named: Parameters<typeof readSides>[0], isSame
   const machines = Map.groupBy(runs, ({ record }) => (isSameMachine ? '' : hostKey(record.machine)));
   const from = named.map(([typed]) => typed).join(', ');
   return { sides: [...machines.values()].map((own) => ({ from, runs: own })), problems };
-}
-
-/** CI jobs run on whatever hardware is free. `null`: all runs of the side had the same. */
-export function mixedHardware({ from, runs }: Side): string | null {
-  const describe = ({ cpu, topology }: LabResult['machine']) =>
-    `${cpu.model ?? 'unknown CPU'} with ${topology.cpus} CPUs`;
-  const kinds = new Set(runs.map(({ record }) => describe(record.machine)));
-  return kinds.size < 2
-    ? null
-    : `The runs in ${from} were merged, but their hardware differs: ${[...kinds].join('; ')}.`;
 }

@@ -5,13 +5,13 @@ import type { LabResult } from '../../results/format/schema.ts';
 import { differInDistance, reportedRoundTrips } from '../../results/values/trials-at-distance.ts';
 import { keyOf } from '../shared/cases/cases.ts';
 import { differInScenario } from '../shared/cases/other-code.ts';
+import { rankedFigure } from '../shared/cases/sections.ts';
 import { byStart } from '../shared/runs/by-start.ts';
 import { sidesAtCommonDistance } from '../shared/runs/common-distance.ts';
 import { labLabel } from '../shared/runs/lab-label.ts';
 import { changedConditions } from '../shared/runs/machine-facts.ts';
 import type { LoadedRun, Side } from '../shared/runs/read-sides.ts';
-import { sideTitles } from '../shared/runs/side-names.ts';
-import { rankedFigure } from '../shared/tables/case-text.ts';
+import { machineTitles } from '../shared/runs/side-names.ts';
 import { type CaseTime, caseTimes } from './case-times.ts';
 
 /** A lab at one step. */
@@ -40,7 +40,7 @@ export interface Trend {
 
 /** @param machines - a side for each. */
 export function trendOf(machines: readonly Side[]): Trend {
-  const names = sideTitles(machines, false);
+  const names = machineTitles(machines);
   const steps = machines
     .flatMap(({ runs }, machine) =>
       sidesAtCommonDistance(stepsOf(runs).map((own) => ({ from: '', runs: own }))).map((step) => ({

@@ -9,9 +9,9 @@ import type { LabResult } from '../../results/format/schema.ts';
 import { countingRuns } from '../../results/values/case-value.ts';
 import { typicalCpuNs } from '../../results/values/cpu-per-operation.ts';
 import { reportedRoundTrips } from '../../results/values/trials-at-distance.ts';
-import type { Answer } from '../answer.ts';
 import type { Occurrence } from '../shared/cases/cases.ts';
 import type { SpeedTable } from '../shared/tables/speed-table.ts';
+import type { Answer } from '../shown-answer.ts';
 
 export const MAIN_COLUMNS = [
   'table',
@@ -54,7 +54,7 @@ export function* mainCsv(main: SpeedTable, { comparison, opening }: Answer): Gen
         const hasSpeedups = row.speedups.some(Boolean);
         const speedup = row.speedups[side];
         const line: Line = {
-          table: table.title,
+          table: table.plainTitle,
           workload: row.group,
           case: row.label,
           name: title,

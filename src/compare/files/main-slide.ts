@@ -5,19 +5,19 @@ import type { CurveSlide } from '../../report/charts/curve-slide.ts';
 import { seriesBars, seriesBarsNote } from '../../report/charts/series-bars.ts';
 import type { SeriesSlide } from '../../report/charts/series-slide.ts';
 import { MODEL_ERROR_SENTENCE } from '../../results/caveats/model-error.ts';
-import { NOISY_MARK, NOISY_NOTE } from '../../results/caveats/noisy-value.ts';
 import { withColumns } from '../../results/values/overview-table.ts';
 import { hasMissingValues, MISSING_NOTE, type ShownRow } from '../../results/values/shown-table.ts';
-import type { Answer } from '../answer.ts';
-import { differenceLegend, markedName, type SpeedRow, type SpeedTable } from '../shared/tables/speed-table.ts';
+import {
+  differenceLegend,
+  markedName,
+  noisyNotes,
+  type SpeedRow,
+  type SpeedTable,
+} from '../shared/tables/speed-table.ts';
 import { keepNamesWhole } from '../shared/tables/unbroken-names.ts';
-import { screenTitle } from '../shared/words.ts';
+import type { Answer } from '../shown-answer.ts';
 import { shownCurves } from './shown-curves.ts';
 import { isFastestInPanel, shownWorkloads, slideRows } from './slide-rows.ts';
-
-/** Three lines in the smallest type. */
-const MAX_HEADLINE_LENGTH = 270;
-const MAX_MACHINES_IN_FULL = 3;
 
 /** Returns nothing unless the only lab has its curve on every machine. */
 export function curveSlide(answer: Answer): CurveSlide | undefined {
@@ -29,12 +29,13 @@ export function curveSlide(answer: Answer): CurveSlide | undefined {
     headline: slideHeadline(answer),
     cause: winner,
     curves: { ...curves, notes: [...curves.notes, ...modelError] },
-    origin: screenTitle(comparison),
+    origin: answer.words.screenTitle,
   };
 }
 
 /** Returns nothing if the table has no times, rates or speedups. */
-export function mainSlide(main: SpeedTable, { comparison, opening }: Answer): SeriesSlide | undefined {
+export function mainSlide(main: SpeedTable, answer: Answer): SeriesSlide | undefined {
+  const { comparison, opening, words } = answer;
   const { sides } = comparison;
   const bars = seriesBars(main);
   const drawn = main.rows.filter((row) => bars.get(row)?.some(Boolean));
@@ -46,36 +47,28 @@ export function mainSlide(main: SpeedTable, { comparison, opening }: Answer): Se
     name: slideName(row, chosen),
     styles: sides.map((_, side) => ({ isFramed: isFastestInPanel(side, row, drawn, shownWorkloads(opening)) })),
   }));
-  const table = withColumns({ ...main, rows }, [...sides.keys()]);
+  const table = withColumns({ ...main, title: main.plainTitle, rows }, [...sides.keys()]);
   const notes = [
     seriesBarsNote(table),
     boldNote(rows),
     errorBarNote(rows),
-    rows.some(({ bySide }) => bySide.some((value) => value?.text.startsWith(NOISY_MARK))) && NOISY_NOTE,
+    ...noisyNotes(rows),
     hasMissingValues(table) && MISSING_NOTE,
     ...differenceLegend(rows.map(({ differs }) => differs)),
     sides.some(({ machine }) => machine.isSimulated) && MODEL_ERROR_SENTENCE,
     rows.length < drawn.length && `The page shows ${counted(drawn.length - rows.length, 'more row')}.`,
   ];
   return {
-    headline: slideHeadline({ comparison, opening }),
+    headline: slideHeadline(answer),
     table,
-    notes: [notes.filter(Boolean).join(' '), screenTitle(comparison)],
+    notes: [notes.filter(Boolean).join(' '), words.screenTitle],
   };
 }
 
-/** Many machines have a sentence each, and these would leave no room for the chart. */
-function slideHeadline({
-  comparison: { sides, isSameMachine },
-  opening,
-}: Pick<Answer, 'comparison' | 'opening'>): string {
-  const sentences = [opening.premise ?? [], opening.speed].flat();
-  const isShortened = !isSameMachine && sides.length > MAX_MACHINES_IN_FULL;
-  const fits = (at: number): boolean => sentences.slice(0, at + 1).join(' ').length <= MAX_HEADLINE_LENGTH;
-  const kept = sentences.filter((_, at) => !isShortened || at === 0 || fits(at));
+function slideHeadline({ comparison, opening }: Answer): string {
   return keepNamesWhole(
-    kept.join(' '),
-    sides.map(({ title }) => title),
+    opening.brief,
+    comparison.sides.map(({ title }) => title),
   );
 }
 

@@ -4,10 +4,11 @@ import { markdownTable } from '../../io/markdown-table.ts';
 import { printable } from '../../io/text-width.ts';
 import { captionWithNotes } from '../../results/values/overview-table.ts';
 import { printedValues, type ShownTable, withIntervals } from '../../results/values/shown-table.ts';
-import type { Answer } from '../answer.ts';
-import type { GateRemark, LabComparison } from '../shared/schema.ts';
-import { caseTable } from '../shared/tables/time-tables.ts';
-import { caveats, isApart, largestChanges, remarks, runsText, sideLabel, sidesText, titleOf } from '../shared/words.ts';
+import type { GateRemark } from '../shared/schema.ts';
+import type { NamedCase } from '../shared/tables/case-table.ts';
+import { withInlineFactors } from '../shared/tables/speed-table.ts';
+import { isApart, runsText, sideLabel, titleOf } from '../shared/words.ts';
+import type { Answer } from '../shown-answer.ts';
 import { gateHeadline, gateRemarks } from '../versions/gate-words.ts';
 
 /** Keeps the text short enough for a comment, whatever the number of cases. */
@@ -15,31 +16,33 @@ const MAX_ROWS = 40;
 /** Of each finding of the gate. */
 const MAX_ITEMS = 10;
 
-export function renderMarkdown({ comparison, opening }: Answer): string {
-  const { gate, sides, isSameMachine } = comparison;
-  const changes = largestChanges(comparison);
-  const decided = changes.filter(({ row }) => isSameMachine && isApart(row));
-  const others = changes.filter((change) => !decided.includes(change));
-  const summary = opening.tables.map(renderTable);
+export function renderMarkdown(answer: Answer): string {
+  const { comparison, opening, cases, words } = answer;
+  const { gate, sides } = comparison;
+  const changed = new Set(opening.changedCases.filter(isApart));
+  const { decided = [], others = [] } = Object.groupBy(cases, ({ row }) => (changed.has(row) ? 'decided' : 'others'));
+  const [first, ...further] = opening.tables.map(renderTable);
   const origins = sides.map((side) => `${sideLabel(side)}: ${runsText(side)}, ${side.machine.summary}.`);
   const blocks = [
     `## ${escaped(titleOf(comparison))}`,
     opening.premise && `**${escaped(opening.premise)}**`,
     gate && `**${escaped(gateHeadline(gate))}**`,
     ...opening.lead.map(escaped),
-    ...(isSameMachine ? [] : [escaped(`The machines are ${sidesText(comparison)}.`), ...summary]),
-    ...caveats(comparison).map(escaped),
-    decided.length > 0 && changeTable(decided, comparison),
+    words.sides && escaped(words.sides),
+    decided.length > 0 && changeTable(decided, answer),
     ...(gate ? gateRemarks(gate).map(findingText) : []),
-    ...(isSameMachine ? summary : []),
-    others.length > 0 && folded(decided.length > 0 ? 'Other cases' : 'Cases', changeTable(others, comparison)),
-    folded('Runs and method', list([...origins, ...remarks(comparison)])),
+    first,
+    ...opening.conclusions.map(escaped),
+    ...further,
+    ...words.caveats.map(escaped),
+    others.length > 0 && folded(decided.length > 0 ? 'Other cases' : 'Cases', changeTable(others, answer)),
+    folded('Runs and method', list([...origins, ...words.remarks])),
   ];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;
 }
 
 function renderTable(shown: ShownTable): string {
-  const { title, heads, columns, rows } = withIntervals(shown);
+  const { title, heads, columns, rows } = withInlineFactors(withIntervals(shown));
   const head = [title, ...heads.map((text, at) => [text, columns[at].detail].filter(Boolean).join(' '))];
   const body = rows.flatMap((row, at) => {
     const line = [row.name, ...printedValues(row)].map(escaped);
@@ -50,11 +53,11 @@ function renderTable(shown: ShownTable): string {
 }
 
 /** The largest changes first. */
-function changeTable(changes: ReturnType<typeof largestChanges>, comparison: LabComparison): string {
+function changeTable(changes: readonly NamedCase[], { caseTable }: Answer): string {
   const shown = changes.slice(0, MAX_ROWS);
   const left = changes.length - shown.length;
   const more = left > 0 ? `\n\nThe page of the comparison has ${left} more.` : '';
-  return renderTable(caseTable('case', shown, comparison)) + more;
+  return renderTable(caseTable('Time per operation', shown)) + more;
 }
 
 function findingText({ reason, items, remedy }: GateRemark): string {

@@ -1,11 +1,11 @@
 /** The curves that the page and the slide of a comparison draw. */
 
 import type { Curves } from '../../report/charts/curves.ts';
-import type { Answer } from '../answer.ts';
+import type { ComparedLab } from '../machines/lab-tables/compared-labs.ts';
 import { curveChart, type MachineCurves } from '../machines/lab-tables/machine-curves.ts';
-import type { ComparedLab } from '../machines/layouts.ts';
 import type { ShownStrategy } from '../machines/strategy-table.ts';
 import { measuredSides, namedTies, winnerSentences } from '../machines/strategy-words.ts';
+import type { Answer } from '../shown-answer.ts';
 import { isFastestOn, rowsOfAnswer } from './slide-rows.ts';
 
 export interface ShownCurves {

@@ -1,9 +1,9 @@
 /** Chooses the rows of the main table for a slide, which has less room than the page. */
 
-import type { Opening } from '../machines/opening.ts';
 import type { ShownStrategy } from '../machines/strategy-table.ts';
 import { answerExample, measuredSides, namedTies } from '../machines/strategy-words.ts';
 import { markedName, type SpeedRow } from '../shared/tables/speed-table.ts';
+import type { Opening } from '../shown-answer.ts';
 
 /** More bars cannot be read from the back of a room. */
 const MAX_BARS_PER_PANEL = 27;

@@ -11,8 +11,14 @@ import { spanOf } from '../collect/shared-case.ts';
 import type { Occurrence } from '../shared/cases/cases.ts';
 import { meanFactor, type SampledFactor } from '../shared/cases/run-variation.ts';
 import type { KeyRow, LabComparison } from '../shared/schema.ts';
-import { differenceLegend, markedName, sideColumns, withThreadCounts } from '../shared/tables/speed-table.ts';
-import { mainBackend, withOtherBackend } from '../shared/tables/time-tables.ts';
+import {
+  differenceLegend,
+  mainBackend,
+  markedName,
+  sideColumns,
+  withOtherBackend,
+  withThreadCounts,
+} from '../shared/tables/speed-table.ts';
 
 export interface Factor extends SampledFactor {
   /** A gain confirms the finding on this machine. */

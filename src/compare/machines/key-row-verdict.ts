@@ -1,4 +1,4 @@
-/** Which machine is faster, and at what. */
+/** Which machine is faster and at what, by the basic costs and the labs' main cases. */
 
 import { listed } from '../../io/counted.ts';
 import { shortTimes, twoDigits, withInterval } from '../../io/quantity.ts';
@@ -13,9 +13,10 @@ import {
   speedClause,
   threadsText,
 } from '../shared/cases/leads.ts';
+import { outcomesText } from '../shared/cases/outcomes.ts';
 import { betweenSides } from '../shared/cases/run-variation.ts';
 import type { KeyRow, LabComparison } from '../shared/schema.ts';
-import { fillsMachines } from '../shared/tables/time-tables.ts';
+import { fillsMachines } from '../shared/tables/key-table.ts';
 
 const MAX_NAMED_COSTS = 2;
 /** The table has the other machines. */
@@ -27,10 +28,29 @@ const ONLY_CONSTANTS =
 const ONLY_MOVED_LABS =
   'These runs do not show which machine is faster, since the core-to-core round trip changed during a suite.';
 
+const NO_EQUAL_WORK = 'These runs do not show which machine is faster, since they share no thread count.';
+const NOTHING_IN_COMMON = 'No benchmark can be compared across all machines.';
+
 /** Sentences, and the leads that they state. */
 interface Verdict {
   readonly sentences: string[];
   readonly cited: readonly Lead[];
+}
+
+/** Returns the sentences that say which machine is faster, or why that is unknown. */
+export function speedVerdict(comparison: LabComparison): string[] {
+  if (comparison.labs.length === 0) return [outcomesText(comparison)];
+  const [first, ...others] = verdictSentences(comparison);
+  if (first === undefined) return [comparison.means.cases === 0 ? NOTHING_IN_COMMON : NO_EQUAL_WORK];
+  return [differenceText(comparison) + first, ...others];
+}
+
+/** Empty unless the answer has to rest on rows in which more than the machines differ. */
+function differenceText({ keyRows, means }: LabComparison): string {
+  const isUnfair = keyRows.length > 0 && keyRows.every(({ differs }) => differs !== undefined);
+  if (means.otherCode?.isLeftOut === false || (isUnfair && keyRows[0].differs === 'code'))
+    return 'The code differs as well as the machines. ';
+  return isUnfair ? 'The parameters differ as well as the machines. ' : '';
 }
 
 /** Rows with different code or parameters count only if there are no others. Empty without a row that counts. */
@@ -75,7 +95,7 @@ function verdictAmong(comparison: LabComparison): Verdict {
   const costs = leads.filter(({ row }) => row.kind === 'basic');
   const labs = leads.filter(({ row }) => row.kind === 'lab');
   const allCpus = leads.filter(({ row }) => row.kind === 'all-cpus');
-  if (costs.length > 0) return costVerdict(largestFirst(costs), allCpus, labs, comparison);
+  if (costs.length > 0) return basicVerdict(largestFirst(costs), allCpus, labs, comparison);
   const named = comparison.labs.length === 1 ? firstAndException(labs) : decisive(labs);
   const cited = [...named, ...allCpus.filter(({ row }) => differInThreads(row))];
   return { sentences: cited.map((lead) => sentenceOf(lead, comparison)), cited };
@@ -100,12 +120,31 @@ function firstAndException(leads: readonly Lead[]): Lead[] {
   return [...leads.slice(0, 1), ...largestFirst(hidden).slice(0, 1)];
 }
 
-/** @param costs - the largest lead first. */
+/** Wake-ups describe the host more than its processor, so they come last. */
+function basicVerdict(
+  costs: readonly Lead[],
+  allCpus: readonly Lead[],
+  labs: readonly Lead[],
+  comparison: LabComparison,
+): Verdict {
+  const wakeUps = costs.find(({ row, isClear }) => isClear && row.cost === 'wake-up');
+  const others = costs.filter(({ row }) => row.cost !== 'wake-up');
+  if (others.length === 0) return costVerdict(costs, allCpus, labs, comparison);
+  const { sentences, cited } = costVerdict(others, allCpus, labs, comparison, wakeUps && ' except for wake-ups');
+  if (wakeUps === undefined) return { sentences, cited };
+  return { sentences: [...sentences, `${clauseOf([wakeUps], comparison)}.`], cited: [...cited, wakeUps] };
+}
+
+/**
+ * @param costs - the largest lead first.
+ * @param except - names a clear difference that these costs leave out.
+ */
 function costVerdict(
   costs: readonly Lead[],
   allCpus: readonly Lead[],
   labs: readonly Lead[],
   comparison: LabComparison,
+  except: string = '',
 ): Verdict {
   const [top] = costs;
   // A cost within the confidence interval of the largest one may differ just as much.
@@ -124,7 +163,7 @@ function costVerdict(
   const unclear = allCpus.filter(({ isClear }) => !isClear).map((lead) => activityOf(lead, comparison));
   if (named.length === 0) {
     return {
-      sentences: [...exceptions, unclearSentence(top, costs.length > 1, comparison)],
+      sentences: [...exceptions, unclearSentence(top, costs.length > 1, except, comparison)],
       cited: [...ofOthers, top],
     };
   }
@@ -147,14 +186,14 @@ function hasOwnSide({ sides }: LabComparison): boolean {
 }
 
 /** @param top - the largest lead in a basic cost, although it is not clear. */
-function unclearSentence(top: Lead, hasOtherCosts: boolean, comparison: LabComparison): string {
+function unclearSentence(top: Lead, hasOtherCosts: boolean, except: string, comparison: LabComparison): string {
   const activity = activityOf(top, comparison);
   if (hasOwnSide(comparison)) {
     const clause = speedClause(top.row, comparison, ` at ${activity}`);
-    return hasOtherCosts ? `${clause}, and no basic cost clearly differs.` : `${clause}.`;
+    return hasOtherCosts ? `${clause}, and no basic cost clearly differs${except}.` : `${clause}.`;
   }
   const closest = `${activity}, ${speedClause(top.row, comparison)}.`;
-  return hasOtherCosts ? `No basic cost clearly differs: at ${closest}` : `At ${closest}`;
+  return hasOtherCosts ? `No basic cost clearly differs${except}: at ${closest}` : `At ${closest}`;
 }
 
 /** Whether these include basic costs, and the table's other ones have smaller ratios than all of these. */

@@ -1,73 +1,65 @@
-/** Which answers and tables a comparison opens with. */
+/** Which answers and tables a comparison of machines opens with. */
 
 import { basicCostsOf } from '../../results/values/basic-costs.ts';
 import { isWithinTie } from '../../results/values/contest.ts';
 import type { ShownTable } from '../../results/values/shown-table.ts';
 import type { Occurrence } from '../shared/cases/cases.ts';
 import { differInThreads } from '../shared/cases/leads.ts';
+import { roundTripSentence } from '../shared/runs/common-distance.ts';
 import type { Side } from '../shared/runs/read-sides.ts';
 import type { KeyRow, LabComparison } from '../shared/schema.ts';
+import { keyTable, shownRows } from '../shared/tables/key-table.ts';
+import { type OwnTables, ownTables } from '../shared/tables/own-tables.ts';
 import type { SpeedRow, SpeedTable } from '../shared/tables/speed-table.ts';
-import { keyTable, meanTable, shownRows } from '../shared/tables/time-tables.ts';
+import type { Opening } from '../shown-answer.ts';
 import { type ComparedFinding, findingsTable, findingsVerdict } from './findings.ts';
-import { speedVerdict } from './headline.ts';
-import { citedKeyRows, verdictSentences } from './key-row-verdict.ts';
-import type { MachineValues } from './lab-tables/joined-table.ts';
-import type { MachineCurves } from './lab-tables/machine-curves.ts';
-import { type ShownStrategy, strategyTable } from './strategy-table.ts';
+import { citedKeyRows, speedVerdict, verdictSentences } from './key-row-verdict.ts';
+import type { ComparedLab } from './lab-tables/compared-labs.ts';
+import { strategyTable } from './strategy-table.ts';
 import { nounsFor, soleWinner, strategyAnswer } from './strategy-words.ts';
+import { suiteVerdict } from './suite-verdict.ts';
 import { speedAnswer } from './table-verdict.ts';
 
-/** A lab's own screen, with a column for each machine. */
-export interface ComparedLab {
-  readonly lab: string;
-  readonly tables: readonly SpeedTable[];
-  readonly workloads: readonly ShownStrategy[];
-  /** Set if its first table is a curve by thread count on two or more machines. */
-  readonly curves: MachineCurves | undefined;
-  /** Its first table on each side, if the lab shades it. */
-  readonly shaded: readonly (MachineValues | undefined)[];
-  readonly findings: readonly ComparedFinding[];
-  /** A sentence for each machine on which an algorithm failed. */
-  readonly failures: readonly string[];
-}
-
-export interface Layout {
-  /** Which side is faster, at what, and by how much. */
+export interface Layout extends Pick<Opening, 'conclusions' | 'main' | 'cited' | 'table'> {
+  /** Which machine is faster, at what, and by how much. */
   readonly speed: readonly string[];
-  /** Whether the best strategy and the lab's findings change. */
+  /** The sentences around these in the first paragraph. */
+  readonly before: readonly string[];
+  readonly after: readonly string[];
+  /** Further paragraphs: whether the best strategy and the lab's findings change. */
   readonly changes: readonly string[];
   readonly tables: readonly (ShownTable | undefined)[];
-  /** The table that the slide and the CSV file show, if it is among `tables`. */
-  readonly main: SpeedTable | undefined;
-  /** The rows of `main` whose ratios `speed` states, the most important first. */
-  readonly cited: readonly SpeedRow[];
-  /** The first table of the only lab. */
-  readonly table: SpeedTable | undefined;
   /** Those that `tables` show. */
   readonly findings: readonly ComparedFinding[];
-  readonly keyRows: readonly KeyRow[];
+  /** Those that `tables` show. Without them, all caveats apply. */
+  readonly keyRows?: readonly KeyRow[];
 }
 
 export function layoutOf(comparison: LabComparison, sides: readonly Side[], labs: readonly ComparedLab[]): Layout {
-  if (labs.length === 0) return timesLayout(comparison, sides);
+  const own = ownTables(sides, titlesOf(comparison));
+  if (own !== undefined) return ownTableLayout(own, comparison, sides, labs);
   const isOneLab = labs.length === 1 && comparison.labs.length <= 1;
-  return isOneLab ? oneLabLayout(comparison, sides, labs[0]) : suiteLayout(comparison, sides, labs);
+  return isOneLab ? oneLabLayout(comparison, sides, labs[0]) : timesLayout(comparison, sides, labs);
 }
 
-/** For the runs of one machine, and for machines that share no table of a lab. */
-function timesLayout(comparison: LabComparison, sides: readonly Side[]): Layout {
-  const keyRows = shownRows(comparison);
-  const times = keyTable(comparison, sides);
+/** The lab of a user's message weighs several quantities, so each run's own table comes first. */
+function ownTableLayout(
+  { sentence, table }: OwnTables,
+  comparison: LabComparison,
+  sides: readonly Side[],
+  labs: readonly ComparedLab[],
+): Layout {
+  const [main, ...others] = labs.flatMap(({ tables }) => tables);
   return {
-    speed: speedVerdict({ ...comparison, keyRows }),
+    before: labs.flatMap(({ failures }) => failures),
+    speed: [sentence],
+    after: roundTripSentence(sides, titlesOf(comparison)),
     changes: [],
-    tables: [times, meanTable(comparison)],
-    main: !comparison.isSameMachine && keyRows.some(({ time }) => time) ? times : undefined,
-    cited: comparison.isSameMachine ? [] : citedIn(times, { ...comparison, keyRows }),
-    table: undefined,
+    tables: [table, ...others],
+    conclusions: [],
+    main,
+    cited: [],
     findings: [],
-    keyRows,
   };
 }
 
@@ -96,7 +88,9 @@ function oneLabLayout(comparison: LabComparison, sides: readonly Side[], lab: Co
   // The answer names a sole winner, whose values are in the lab's own table.
   const needsWinners = answer !== null && (lab.shaded.length > 0 || soleWinner(workloads) === undefined);
   return {
+    before: lab.failures,
     speed: ofRows.length > 0 && !hasClearRow ? ofRows : [...ofTable, ...ofRows],
+    after: roundTripSentence(sides, titlesOf(comparison)),
     changes: [answer ?? [], findings.some(isShared) ? findingsVerdict(findings, comparison) : []].flat(),
     tables: [
       table,
@@ -104,6 +98,7 @@ function oneLabLayout(comparison: LabComparison, sides: readonly Side[], lab: Co
       needsWinners ? strategyTable(workloads, comparison) : undefined,
       findingsTable(findings, comparison),
     ],
+    conclusions: [],
     main: table,
     cited,
     table,
@@ -112,24 +107,32 @@ function oneLabLayout(comparison: LabComparison, sides: readonly Side[], lab: Co
   };
 }
 
-/** Several labs have room only for the workloads that may differ, and for the first finding of each. */
-function suiteLayout(comparison: LabComparison, sides: readonly Side[], labs: readonly ComparedLab[]): Layout {
+/**
+ * For several labs, and for machines that share no table of a lab. There is room only for the workloads that may differ,
+ * and for the first finding of each lab.
+ */
+function timesLayout(comparison: LabComparison, sides: readonly Side[], labs: readonly ComparedLab[]): Layout {
   const workloads = labs.flatMap(({ lab, workloads }) =>
     workloads.map((own) => ({ ...own, workload: `${lab}: ${own.workload}` })),
   );
   const changing = workloads.filter(({ verdict }) => verdict === 'differs' || verdict === 'inconclusive');
   const findings = labs.flatMap(firstFinding);
-  const shown = { ...comparison, keyRows: suiteRows(comparison) };
+  const shown = { ...comparison, keyRows: labs.length > 0 ? suiteRows(comparison) : shownRows(comparison) };
   const times = keyTable(shown, sides);
+  const ofSuites = suiteVerdict(times, shown);
+  const strategies = strategyAnswer(workloads, titlesOf(comparison)) ?? [];
   return {
-    speed: speedVerdict(shown),
-    changes: [strategyAnswer(workloads, titlesOf(comparison)) ?? []].flat(),
+    before: [],
+    speed: ofSuites?.sentences ?? speedVerdict(shown),
+    // The title and the table's heads have the round trips, and a suite's answer has no room for them.
+    after: ofSuites ? [] : roundTripSentence(sides, titlesOf(comparison)),
+    changes: [],
     tables: [times, strategyTable(changing, comparison), findingsTable(findings, comparison)],
+    conclusions: [...labs.flatMap(({ failures }) => failures), strategies].flat(),
     main: shown.keyRows.some(({ time }) => time) ? times : undefined,
-    cited: citedIn(times, shown),
-    table: undefined,
+    cited: ofSuites?.cited ?? citedIn(times, shown),
     findings,
-    keyRows: shown.keyRows,
+    ...(labs.length > 0 && { keyRows: shown.keyRows }),
   };
 }
 

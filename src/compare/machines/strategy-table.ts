@@ -44,7 +44,7 @@ export function strategyTable(
   const texts = lines.map((line) => {
     const marked = line.names.map((name) => (starves(line, name) ? name + unfairMark : name));
     if (marked.length === 0) return { text: tieCountText(line.workload) };
-    return { text: marked.length > 1 ? `${listed(marked)} tie` : marked[0] };
+    return { text: marked.length > 1 ? `${marked[0]} (tied with ${listed(marked.slice(1))})` : marked[0] };
   });
   const values = sideColumns(comparison, lines, (line, side) => {
     const winner = line.workload.sides[side];
@@ -55,10 +55,10 @@ export function strategyTable(
     lines.some((line) => line.names.some((name) => starves(line, name)))
       ? `${unfairMark} This ${one} is unfair: it can starve a thread.`
       : '',
-    workloads.flatMap(measuredSides).some(({ fastest }) => fastest.isNoisy) ? NOISY_NOTE : '',
+    workloads.flatMap(measuredSides).some(({ fastest, isNoisy }) => isNoisy || fastest.isNoisy) ? NOISY_NOTE : '',
     ...differenceLegend(workloads.map(({ differs }) => differs)),
   ];
-  const rule = `Values are the fastest ${one}’s. Those within ${limit}x of it on every machine tie.`;
+  const rule = `A ${one} ties if it is within ${limit}x of the fastest on every machine. A row that names none has the fastest value.`;
   const quantity = quantityText(workloads.flatMap(({ entries }) => entries));
   const details = [quantity ?? [], otherBackends.length > 0 ? [] : `in ${backend}`].flat();
   const columns = [{ head: `fastest ${one}`, values: texts, isText: true } as const, ...values];
@@ -67,8 +67,11 @@ export function strategyTable(
 
 /** Without a common winner, each machine's fastest strategy has a line, with its value there and its price elsewhere. */
 function linesOf(workload: BestStrategy): Line[] {
-  if (workload.sharedTies.length > 0)
-    return [{ workload, isFirst: true, names: namedTies(workload), valueOn: fastestValue }];
+  if (workload.sharedTies.length > 0) {
+    const names = namedTies(workload);
+    // A named strategy has its own time, also where another one is slightly faster.
+    return [{ workload, isFirst: true, names, valueOn: names.length > 0 ? markedValue : fastestValue }];
+  }
   const winners = new Set(measuredSides(workload).map(({ fastest }) => fastest.name));
   return [...winners].map((name, at) => ({
     workload,
@@ -79,7 +82,11 @@ function linesOf(workload: BestStrategy): Line[] {
 }
 
 function fastestValue({ fastest }: Winner): ShownValue {
-  return { text: (fastest.isNoisy ? NOISY_MARK : '') + fastest.value };
+  return markedValue(fastest);
+}
+
+function markedValue({ value, isNoisy }: Pick<Winner, 'value' | 'isNoisy'>): ShownValue {
+  return { text: (isNoisy ? NOISY_MARK : '') + value };
 }
 
 function priceOf(strategy: string, { ties, wrongChoices }: Winner): ShownValue | null {

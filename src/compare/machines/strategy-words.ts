@@ -3,12 +3,11 @@
 import { counted, listed } from '../../io/counted.ts';
 import { shortTimes } from '../../io/quantity.ts';
 import type { BestStrategy, Winner, WrongChoice } from '../shared/schema.ts';
+import { MAIN_KINDS } from '../shared/tables/key-table.ts';
 import { machinesText } from './findings.ts';
 
 /** More strategies that tie are counted instead. */
 const MAX_NAMED_TIES = 2;
-/** The kinds of strategy whose names are ordinary nouns. */
-const NOUNS = ['lock', 'ring', 'barrier', 'counter'];
 
 export function worstFirst(a: WrongChoice, b: WrongChoice): number {
   return Number(b.isClear) - Number(a.isClear) || Number(b.slowdown) - Number(a.slowdown);
@@ -26,7 +25,7 @@ export function soleWinner(workloads: readonly BestStrategy[]): string | undefin
 
 /** Returns what to call the strategies of these workloads: `lock` and `locks`. */
 export function nounsFor(workloads: readonly BestStrategy[]): { one: string; many: string } {
-  const noun = NOUNS.find((own) => workloads.every(({ kind }) => kind === own));
+  const noun = MAIN_KINDS.find((own) => workloads.every(({ kind }) => kind === own));
   return noun ? { one: noun, many: `${noun}s` } : { one: 'strategy', many: 'strategies' };
 }
 

@@ -3,7 +3,7 @@
 import { listed, listedUpTo } from '../../io/counted.ts';
 import { shortTimes } from '../../io/quantity.ts';
 import { speedOfFigure } from '../../results/values/table-values.ts';
-import { type Context, type Lead, leadIn, pairWords } from '../shared/cases/leads.ts';
+import { type Context, type Lead, leadIn, pairWords, rangeText } from '../shared/cases/leads.ts';
 import { betweenSides } from '../shared/cases/run-variation.ts';
 import type { SpeedRow, SpeedTable } from '../shared/tables/speed-table.ts';
 
@@ -186,10 +186,4 @@ function rowsText(rows: readonly RowLead[], all: readonly RowLead[]): string {
 
 function quoted(name: string): string {
   return name.includes(' ') ? `“${name}”` : name;
-}
-
-/** `3.3x to 7.1x` */
-function rangeText(leads: readonly Lead[]): string {
-  const factors = leads.map(({ estimate }) => estimate);
-  return [...new Set([Math.min(...factors), Math.max(...factors)].map(shortTimes))].join(' to ');
 }

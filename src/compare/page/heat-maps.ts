@@ -1,4 +1,5 @@
 /** The latency between all pairs of CPUs: a heat map for each side, all on one colour scale. */
+
 import { duration } from '../../io/quantity.ts';
 import { heatChart, stepsOf } from '../../report/charts/heat-chart.ts';
 import type { ViewResult } from '../../report/charts/view.ts';

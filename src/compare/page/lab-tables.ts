@@ -9,7 +9,7 @@ import { shownTable } from '../../results/values/overview-table.ts';
 import { type ShownTable, withIntervals } from '../../results/values/shown-table.ts';
 import { summarize } from '../../results/values/summary.ts';
 import { workloadsOf } from '../../results/values/workloads.ts';
-import type { ComparedLab } from '../machines/layouts.ts';
+import type { ComparedLab } from '../machines/lab-tables/compared-labs.ts';
 import type { LabComparison } from '../shared/schema.ts';
 import { withUnbrokenNames } from '../shared/tables/unbroken-names.ts';
 import { sideLabel } from '../shared/words.ts';

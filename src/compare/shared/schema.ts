@@ -2,6 +2,7 @@
  * The document `lab-comparison` that `npm run compare -- --json` prints. Within a major version, keys are only added. It follows
  * from its inputs alone: the same files give the same document.
  */
+
 import { z } from 'zod';
 import type { Plain } from '../../results/format/schema.ts';
 import { BASIC_COST_IDS } from '../../results/values/basic-costs.ts';
@@ -19,7 +20,7 @@ const figure = z.looseObject({
 const side = z.looseObject({
   /** `A`, `B` … in the order of the command line. */
   name: z.string(),
-  /** What readers call it: its name from `--names`, its label, its CPU's name, or its file or folder. */
+  /** What readers call it: its name from `--names`, its label, `yours`, its CPU's name, or its file or folder. */
   title: z.string(),
   /** As it was typed. */
   from: z.string(),
@@ -168,7 +169,7 @@ const row = z.looseObject({
   lead: keyRow.optional(),
 });
 
-/** The results of a section's cases. It is data: `summary.ts` makes the table that shows it. */
+/** The results of a section's cases. It is data: `tables/case-table.ts` makes the table that shows it. */
 const sectionResults = z.looseObject({
   lab: z.string(),
   section: z.string(),
@@ -299,8 +300,10 @@ export const labComparison = z.looseObject({
 });
 
 export type ComparisonDocument = Plain<z.infer<typeof labComparison>>;
-/** The part that does not depend on the labs' own tables. */
-export type LabComparison = Omit<ComparisonDocument, 'headline' | 'bestStrategies'>;
+/** What comparisons of versions and of machines have in common, before they are put into words. */
+export type LabComparison = Omit<ComparisonDocument, 'isSameMachine' | 'headline' | 'bestStrategies'>;
+export type VersionComparison = LabComparison & { readonly isSameMachine: true };
+export type MachineComparison = LabComparison & { readonly isSameMachine: false };
 export type BestStrategy = Plain<z.infer<typeof bestStrategy>>;
 export type Winner = Plain<z.infer<typeof winner>>;
 export type WrongChoice = Winner['wrongChoices'][number];

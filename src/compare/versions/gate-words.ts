@@ -1,4 +1,5 @@
 /** What the regression gate says: why it did not pass, and what to do. */
+
 import { commandLine } from '../../io/command-line.ts';
 import { EXCLUDED_SLOWDOWN, FEWEST_RUNS, RECOMMENDED_RUNS } from '../../stats/judge-runs.ts';
 import type { Gate, GateRemark } from '../shared/schema.ts';

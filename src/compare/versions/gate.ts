@@ -14,11 +14,15 @@ import { differInDistance } from '../../results/values/trials-at-distance.ts';
 import { cpusOf } from '../../results/values/usable-cpus.ts';
 import { failureOf } from '../../results/values/value.ts';
 import { agreeInParams, exclusionIn, setupOf } from '../shared/cases/cases.ts';
-import { distinctCells, type Match, type Occurrence } from '../shared/cases/match-cells.ts';
+import { distinctCells, type Match, matchVersions, type Occurrence } from '../shared/cases/match-cells.ts';
 import { differInCode } from '../shared/cases/other-code.ts';
+import { placesOf } from '../shared/cases/plan-tables.ts';
+import { withResults } from '../shared/cases/sections.ts';
 import { differingParams } from '../shared/cases/setup-notes.ts';
+import { Incomparable } from '../shared/compare-cases.ts';
 import type { Side } from '../shared/runs/read-sides.ts';
-import type { Against, Gate, Row, SectionResults } from '../shared/schema.ts';
+import { sideName } from '../shared/runs/side-names.ts';
+import type { Against, Gate, Row, SectionResults, VersionComparison } from '../shared/schema.ts';
 import { FINDINGS, type FindingKind, WARNINGS } from './gate-words.ts';
 
 interface NamedSide extends Side {
@@ -27,7 +31,7 @@ interface NamedSide extends Side {
   readonly title: string;
 }
 
-export interface GateInput {
+interface GateInput {
   /** The baseline first. */
   readonly sides: readonly NamedSide[];
   readonly matches: readonly Match[];
@@ -43,7 +47,30 @@ export interface GateInput {
 
 type Found = readonly [kind: FindingKind, item: string];
 
-export function checkGate(input: GateInput): Gate {
+/**
+ * The regression gate. It always judges times: speedups would not show that their reference got slower.
+ *
+ * @param problems - the files that were left out, a sentence each.
+ * @throws Incomparable if the sides have no times.
+ */
+export function gateOf(
+  sides: readonly Side[],
+  comparison: VersionComparison,
+  problems: readonly string[],
+  { isStrict = false }: { readonly isStrict?: boolean } = {},
+): Gate {
+  if (comparison.tables.length === 0)
+    throw new Incomparable('Expected timed cases for --fail-on regression, found only counts of outcomes.');
+  const matches = matchVersions(sides);
+  const cases = withResults(placesOf(matches), comparison.tables).flatMap(({ rows }) => rows);
+  // A row is known by the first of its cells in the baseline, and the first section of that counts.
+  const rows = new Map(cases.toReversed().map(({ occurrences, result }) => [occurrences[0].at(0)?.cell, result]));
+  const speedups = comparison.tables.filter(({ quantity }) => quantity !== 'cost');
+  const named = sides.map((side, at) => ({ ...side, name: sideName(at), title: comparison.sides[at].title }));
+  return checkGate({ sides: named, matches, rowOf: (cell) => rows.get(cell), speedups, problems, isStrict });
+}
+
+function checkGate(input: GateInput): Gate {
   const { sides, speedups, problems, isStrict } = input;
   const candidates = sides.slice(1);
   const interrupted = sides.flatMap(({ runs }) => runs.filter(({ record }) => !record.complete));

@@ -11,18 +11,25 @@ export function csvAttribute(entries: readonly CsvEntry[]): Content {
 }
 
 export function tableEntries({ heads, columns, rows }: ShownTable): CsvEntry[] {
-  return rows.flatMap(({ name, group, figures }) =>
+  return rows.flatMap(({ name, group, figures, styles }) =>
     figures.flatMap((figure, at) => {
       if (!figure) return [];
       const { quantity, unit, source, marks, trials = [] } = figure;
       const common = { group, row: name, quantity, unit, source };
       const column = heads[at];
+      const factor = styles?.[at].factor?.figure;
       return [
         { ...common, column, x: columns[at].threads, ...valueWithRange(figure), marks },
+        ...(factor ? [factorEntry({ ...common, column }, factor)] : []),
         ...trialEntries({ ...common, column }, trials),
       ];
     }),
   );
+}
+
+function factorEntry(of: Omit<CsvEntry, 'value' | 'marks'>, factor: ShownFigure): CsvEntry {
+  const { quantity, unit, source, marks } = factor;
+  return { ...of, column: `${of.column}, factor`, quantity, unit, source, ...valueWithRange(factor), marks };
 }
 
 /** Returns a line for each dot beside a value, with the trial's number in `x`. */

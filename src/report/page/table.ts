@@ -11,6 +11,7 @@ import {
   type ShownColumn,
   type ShownRow,
   type ShownTable,
+  type ShownValue,
 } from '../../results/values/shown-table.ts';
 import { type SeriesBar, seriesBars, seriesBarsNote } from '../charts/series-bars.ts';
 import { SHADES_TITLE, shadeLabels } from '../charts/shades.ts';
@@ -99,12 +100,16 @@ function renderValues(
 ): Html[] {
   return printedValues(row).map((text, at) => {
     const { isText, series = 0 } = columns[at];
-    const { tone, remark, shade, isFramed } = row.styles?.[at] ?? {};
+    const { tone, remark, factor, shade, isFramed } = row.styles?.[at] ?? {};
     const marks = [tone, shade !== undefined && `shade-${shade}`, isFramed && 'cited'];
     const classes = [isText || remark ? 'words' : 'number', ...marks].filter(Boolean).join(' ');
     const bar = bars[at] && renderSeriesBar(bars[at], series);
-    return html`<td class="${classes}">${withTooltip(withUnbrokenIntervals(text), row, at)}${remark && html` <small>${remark}</small>`}${bar}</td>`;
+    return html`<td class="${classes}">${withTooltip(withUnbrokenIntervals(text), row, at)}${remark && html` <small>${remark}</small>`}${renderFactor(factor)}${bar}</td>`;
   });
+}
+
+function renderFactor(factor: ShownValue | undefined): Content {
+  return factor && html` <div class="factor ${factor.tone}">${withUnbrokenIntervals(factor.text)}</div>`;
 }
 
 /** The keyboard stops once in each row, at its name. */

@@ -15,6 +15,8 @@ export const MISSING_NOTE = 'A dash means that there is no measurement.';
 export interface ValueStyle {
   readonly tone?: 'good' | 'bad' | 'quiet' | undefined;
   readonly remark?: string | undefined;
+  /** Its ratio to the value of another machine, which stands in the same column. */
+  readonly factor?: ShownValue | undefined;
   /** The n of the page's `--shade-n`. */
   readonly shade?: number | undefined;
   readonly isFramed?: boolean | undefined;
@@ -126,13 +128,20 @@ export function hasMissingValues({ rows }: Pick<ShownTable, 'rows'>): boolean {
 
 /** Returns the table with the confidence interval after each value of these columns, by default of all. */
 export function withIntervals(table: ShownTable, indices: readonly number[] = [...table.columns.keys()]): ShownTable {
+  const extended = <Text extends string | null>(
+    text: Text,
+    figure: TableValue | null | undefined,
+    at: number,
+  ): Text | string => {
+    const interval = figure && indices.includes(at) ? formatInterval(figure, notationOf(figure, table)) : '';
+    return interval === '' ? text : `${text} (${interval})`;
+  };
   const rows = table.rows.map((row) => {
-    const values = row.values.map((text, at) => {
-      const figure = row.figures[at];
-      const interval = figure && indices.includes(at) ? formatInterval(figure, notationOf(figure, table)) : '';
-      return interval === '' ? text : `${text} (${interval})`;
-    });
-    return { ...row, values };
+    const values = row.values.map((text, at) => extended(text, row.figures[at], at));
+    const styles = row.styles?.map(({ factor, ...style }, at) =>
+      factor ? { ...style, factor: { ...factor, text: extended(factor.text, factor.figure, at) } } : style,
+    );
+    return { ...row, values, ...(styles && { styles }) };
   });
   return { ...table, rows };
 }

@@ -177,7 +177,7 @@ test('texts of the files stay text in Markdown', async () => {
     series({ name: 'bb', runs: 1, machine: { id: 'b' } }),
   ];
   const text = renderMarkdown(await answerFor(sides));
-  expect(text).toContain('| case | \\[a\\](b) \\| \\<b\\>');
+  expect(text).toContain('| Time per operation, and the speedup over lab-03 | \\[a\\](b) \\| \\<b\\>');
   expect(text).not.toMatch(/<b>|^# c/m);
 });
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { compareSides } from '../../../src/compare/shared/compare-cases.ts';
 import type { Variant } from '../../../src/lab/function/protocol.ts';
 import { CannotMeasure } from '../../../src/lab/harness/errors.ts';
 import { renderPage } from '../../../src/report/page/page.ts';
 import { type LabResult, labResult } from '../../../src/results/format/schema.ts';
 import { speedupOf } from '../../../src/results/values/contest.ts';
 import { summarize } from '../../../src/results/values/summary.ts';
+import { compareSides } from '../../compare/compare-sides.ts';
 import { scriptedRun } from './scripted-run.ts';
 
 /** Threads divide the computing, and add the copying and a message for each chunk. */
@@ -138,13 +138,12 @@ test('machines are compared for the same function only', async () => {
     from: records[0].runId,
     runs: records.map((record) => ({ path: '', sha256: '', record })),
   });
-  const options = { reference: null, isSameMachine: false };
   const small = await scriptedRun({ ns: heavy });
   const large = await scriptedRun({ ns: heavy, machine: 'core:8 pu:1', probe: { measuredItems: 800 } });
   const other = await scriptedRun({ ns: model(1, 1), machine: 'core:8 pu:1', probe: { hash: 'ffffffff' } });
-  expect(() => compareSides([sideOf(small), sideOf(other)], options)).toThrow('measured different functions');
+  expect(() => compareSides([sideOf(small), sideOf(other)])).toThrow('measured different functions');
 
-  const { tables, notCompared } = compareSides([sideOf(small), sideOf(large, other)], options);
+  const { tables, notCompared } = compareSides([sideOf(small), sideOf(large, other)]);
   const rows = tables.filter(({ quantity }) => quantity === 'cost').flatMap(({ rows }) => rows);
   expect(rows.filter(({ cell }) => /stall|start-up/.test(cell))).toEqual([]);
   const ratioOf = (name: string) =>

@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { compareSides } from '../../../src/compare/shared/compare-cases.ts';
 import { withFunctionCases } from '../../../src/compare/shared/runs/function-cases.ts';
+import { compareVersions } from '../../../src/compare/versions/compare-versions.ts';
 import { Warmup } from '../../../src/lab/measure/warm-up.ts';
 import { warmupPlan } from '../../../src/lab/plan/warm-up-plan.ts';
 import { shownSummaries } from '../../../src/report/charts/shown-summaries.ts';
@@ -34,7 +34,7 @@ test('each function has its own rate on the screen, on the page and in compariso
       from: `side ${at}`,
       runs: [{ path: '', sha256: '', record: { ...record, runId: `run ${at}` } }],
     }));
-    return compareSides(withFunctionCases(sides), { reference: null, isSameMachine: true });
+    return compareVersions(withFunctionCases(sides));
   };
 
   const before = run({ a: [2, 4, 4], b: [6, 2, 2] });

@@ -7,27 +7,40 @@ import { isSimulated } from '../../../results/caveats/model-error.ts';
 import { subjectName } from '../../../results/text/subject-name.ts';
 import type { ShownTable } from '../../../results/values/shown-table.ts';
 import type { Machine } from '../../collect/collection.ts';
-import { matchSides, recordsByLab } from '../../shared/cases/match-cells.ts';
+import { matchMachines, recordsByLab } from '../../shared/cases/match-cells.ts';
 import { byStart } from '../../shared/runs/by-start.ts';
 import { findMovedLabs } from '../../shared/runs/common-distance.ts';
 import { labLabel } from '../../shared/runs/lab-label.ts';
 import type { Side } from '../../shared/runs/read-sides.ts';
 import type { LabComparison } from '../../shared/schema.ts';
-import { referenceSideOf } from '../../shared/tables/speed-table.ts';
-import { factorTable, findingSummary } from '../findings.ts';
-import type { ComparedLab } from '../layouts.ts';
+import { referenceSideOf, type SpeedTable } from '../../shared/tables/speed-table.ts';
+import { type ComparedFinding, factorTable, findingSummary } from '../findings.ts';
+import type { ShownStrategy } from '../strategy-table.ts';
 import { winnerSentences } from '../strategy-words.ts';
 import { bestStrategies } from './best-strategies.ts';
 import { joinedFindings } from './joined-findings.ts';
 import { joinGrids, machineCount } from './joined-grid.ts';
-import { joinedTable, shadedValues } from './joined-table.ts';
-import { findCurves } from './machine-curves.ts';
+import { joinedTable, type MachineValues, shadedValues } from './joined-table.ts';
+import { findCurves, type MachineCurves } from './machine-curves.ts';
 import { type MachineScreen, machineScreen } from './machine-screen.ts';
+
+/** A lab's own screen, with a column for each machine. */
+export interface ComparedLab {
+  readonly lab: string;
+  readonly tables: readonly SpeedTable[];
+  readonly workloads: readonly ShownStrategy[];
+  /** Set if its first table is a curve by thread count on two or more machines. */
+  readonly curves: MachineCurves | undefined;
+  /** Its first table on each side, if the lab shades it. */
+  readonly shaded: readonly (MachineValues | undefined)[];
+  readonly findings: readonly ComparedFinding[];
+  /** A sentence for each machine on which an algorithm failed. */
+  readonly failures: readonly string[];
+}
 
 /** Returns the labs that have a table with values of two or more machines. */
 export async function comparedLabs(sides: readonly Side[], comparison: LabComparison): Promise<ComparedLab[]> {
-  if (comparison.isSameMachine) return [];
-  const matches = matchSides(sides, false);
+  const matches = matchMachines(sides);
   const movedLabs = findMovedLabs(sides);
   const titles = comparison.sides.map(({ title }) => title);
   const compared: ComparedLab[] = [];

@@ -6,16 +6,16 @@ import { LONGEST_WAIT, TIMES_OVERTAKEN } from '../../../lab/conclude/longest-wai
 import type { Entry, Part } from '../../../lab/conclude/overview.ts';
 import type { Grid } from '../../../lab/conclude/overview-grid.ts';
 import { countText } from '../../../lab/conclude/overview-tables.ts';
-import { COST, FAIRNESS, LEAST_SERVED, type Quantity, RATE, SPEED, TAIL } from '../../../lab/conclude/quantities.ts';
-import type { LabResult, OverviewTable, TableColumn, TableValue } from '../../../results/format/schema.ts';
+import { COST, FAIRNESS, LEAST_SERVED, type Quantity, RATE, SPEED } from '../../../lab/conclude/quantities.ts';
+import type { LabResult, OverviewTable, TableColumn, TableRow, TableValue } from '../../../results/format/schema.ts';
 import type { SummaryRow } from '../../../results/values/summary.ts';
-import { median } from '../../../stats/median.ts';
 import { storedId } from '../../shared/runs/function-cases.ts';
+import { fullRowName, storedAcrossRuns } from '../../shared/tables/stored-values.ts';
 
 const SPEEDS = [COST, RATE, SPEED];
 const COUNTS = [HANDOFFS, SLEEPS, RETRIES, CPUS_BUSY];
-/** These are computed again from the trials of the series. */
-const FURTHER_QUANTITIES = [TAIL, FAIRNESS, LEAST_SERVED, LONGEST_WAIT, TIMES_OVERTAKEN, CPUS_BUSY.quantity];
+/** These are computed again from the trials of the series. A p99 is not, because labs define it differently. */
+const FURTHER_QUANTITIES = [FAIRNESS, LEAST_SERVED, LONGEST_WAIT, TIMES_OVERTAKEN, CPUS_BUSY.quantity];
 
 /**
  * Returns the table with the values of the whole series, or nothing if it has none.
@@ -29,13 +29,12 @@ export function storedGrid(table: OverviewTable, series: Findings, runs: readonl
   );
   const columns = table.columns.flatMap((column, at) => {
     if (column.isCount) return [];
-    const entries = table.rows.map(({ name, detail, figures }) => {
-      const value = figures[at];
+    const entries = table.rows.map((line) => {
+      const value = storedAcrossRuns(runs, table, line, at);
       if (value === null) return undefined;
-      const ofRuns = runs.flatMap((run) => valueIn(run, title, name, heads[at]) ?? []);
-      const quantity = knownQuantity(column, value) ?? storedQuantity(value, ofRuns);
+      const quantity = knownQuantity(column, value) ?? storedQuantity(value);
       const [row, than] = value.cells.map((id) => caseWith(series, id, value));
-      return entryFor(series, { quantity, ...(detail && { detail }) }, row, than);
+      return entryFor(series, { quantity, ...(line.detail && { detail: line.detail }) }, row, than);
     });
     const cell = entries.find(Boolean)?.row.cell;
     if (cell === undefined) return [];
@@ -47,7 +46,10 @@ export function storedGrid(table: OverviewTable, series: Findings, runs: readonl
 
   const isCurve = columns.length === 1 || new Set(columns.map(({ threads }) => threads)).size > 1;
   const others = columns.filter(({ isThreadCount }) => !(isCurve && isThreadCount)).map(({ part }) => part);
-  const rows = table.rows.map(({ name }, at) => ({ name, entries: columns.map(({ entries }) => entries[at]) }));
+  const rows = table.rows.map((line, at) => ({
+    name: rowName(line, table),
+    entries: columns.map(({ entries }) => entries[at]),
+  }));
   return {
     spec: {
       name: title,
@@ -71,18 +73,14 @@ function knownQuantity({ isSpeed }: TableColumn, { quantity }: TableValue): Quan
   return (isSpeed ? SPEEDS : FURTHER_QUANTITIES).find(({ id }) => id === quantity);
 }
 
-/** Only the lab could compute this value, so a series gets the median of what its runs have stored. */
-function storedQuantity(
-  { quantity: id, unit, estimate, low, high }: TableValue,
-  ofRuns: readonly TableValue[],
-): Quantity {
-  const ofSeries = ofRuns.length > 1 && { estimate: median(ofRuns.map((own) => own.estimate)), low: null, high: null };
-  return { id, unit, measure: () => ofSeries || { estimate, low, high } };
+/** Only the lab could compute this value. */
+function storedQuantity({ quantity: id, unit, estimate, low, high }: TableValue): Quantity {
+  return { id, unit, measure: () => ({ estimate, low, high }) };
 }
 
-function valueIn(run: LabResult, title: string, row: string, head: string): TableValue | null | undefined {
-  const table = run.overview.tables.find((own) => own.title === title);
-  return table?.rows.find(({ name }) => name === row)?.figures[table.heads.indexOf(head)];
+/** A group that only sorts the rows, such as a family of locks, is no part of their names. */
+function rowName(row: TableRow, { rows }: OverviewTable): string {
+  return new Set(rows.map(({ name }) => name)).size < rows.length ? fullRowName(row) : row.name;
 }
 
 /** A comparison has a case for each function of a user's scenario. The stored id is that of the leading one. */

@@ -5,9 +5,8 @@ import type { Cell, LabResult } from '../../../results/format/schema.ts';
 import { headlineCells, leadingFinding } from '../../../results/text/finding-text.ts';
 import { isClearGain } from '../../../results/values/contest.ts';
 import type { LabOverview } from '../schema.ts';
-import { rankedFigure } from '../tables/case-text.ts';
 import { meansOf, whyLeftOut } from './means.ts';
-import type { ComparedCase, ComparedSection } from './sections.ts';
+import { type ComparedCase, type ComparedSection, rankedFigure } from './sections.ts';
 
 /** @param sides - their number. */
 export function overviewOf(sections: readonly ComparedSection[], sides: number): LabOverview[] {

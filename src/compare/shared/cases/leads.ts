@@ -1,31 +1,16 @@
-import { CI, formatInterval, IN_PROSE, shortTimes, times, withInterval } from '../../../io/quantity.ts';
+/** Whether one side's lead over another is real, and the words for it. */
+import { CI, formatInterval, IN_PROSE, shortTimes, withInterval } from '../../../io/quantity.ts';
 import { directionBeyond } from '../../../results/values/contest.ts';
-import type { FigureWithin, KeyRow, LabComparison, Means } from '../schema.ts';
+import type { FigureWithin, KeyRow, LabComparison } from '../schema.ts';
 import { MIN_RUNS_FOR_VARIANCE } from './run-variation.ts';
 
-export type Context = Pick<LabComparison, 'sides' | 'relativeTo' | 'isSameMachine' | 'noiseFloor'>;
+export type Context = Pick<LabComparison, 'sides' | 'relativeTo' | 'noiseFloor'>;
 
 /** Indexes of two sides. */
 type SidePair = readonly [one: number, other: number];
 
 /** Those of `duration`. */
 const PRINTED_DIGITS = 3;
-
-export const MEANS_NOTE =
-  'Means are geometric, over the cases that every side measured, and each lab has the same weight.';
-
-/** `geometric mean of 12 benchmarks in 3 labs` */
-export function basisText({ cases, labs }: Pick<Means, 'cases' | 'labs'>): string {
-  return cases === 1 ? '1 benchmark' : `geometric mean of ${cases} benchmarks${labs > 1 ? ` in ${labs} labs` : ''}`;
-}
-
-/** `after is 1.3x as fast as before (geometric mean of 12 benchmarks).` A mean is no verdict, so machines get none. */
-export function meanSentences(means: Means, { sides, isSameMachine }: Context): string[] {
-  if (!isSameMachine || !means.hasEqualThreads) return [];
-  return means.speed.flatMap((own, side) =>
-    side > 0 && own ? `${sides[side].title} is ${times(own)} as fast as ${sides[0].title} (${basisText(means)}).` : [],
-  );
-}
 
 /** The words for a faster and a slower side. The user's own machine is named first. */
 interface PairWords {
@@ -130,4 +115,10 @@ export function differInThreads({ threads }: Pick<KeyRow, 'threads'>): boolean {
 export function intervalLabel(row: Pick<KeyRow, 'speed' | 'runs'>, side: number): string {
   const [, slowest] = extremesIn(row);
   return Math.min(row.runs[side], row.runs[slowest]) < MIN_RUNS_FOR_VARIANCE ? `assumed ${CI}` : CI;
+}
+
+/** `3.3x to 7.1x` */
+export function rangeText(leads: readonly Lead[]): string {
+  const factors = leads.map(({ estimate }) => estimate);
+  return [...new Set([Math.min(...factors), Math.max(...factors)].map(shortTimes))].join(' to ');
 }

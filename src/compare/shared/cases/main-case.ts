@@ -1,4 +1,5 @@
 /** Which case stands for a lab when machines are compared. `compare` and `collect` use the same rule. */
+
 import { isControl } from '../../../results/caveats/ranking-rule.ts';
 import type { Cell } from '../../../results/format/schema.ts';
 import { BASIC_COSTS, basicCostsOf, isComputing } from '../../../results/values/basic-costs.ts';

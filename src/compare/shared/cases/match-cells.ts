@@ -1,4 +1,5 @@
 /** Which cells of several sides measure the same. */
+
 import type { Cell, LabResult } from '../../../results/format/schema.ts';
 import type { Side } from '../runs/read-sides.ts';
 import { agreeInParams, type Case, casesOf, isOversubscribed, keyOf, type Occurrence } from './cases.ts';
@@ -27,25 +28,37 @@ interface SideIndex {
   readonly by: Readonly<Record<'key' | 'looseKey' | 'exactKey', ReadonlyMap<string, readonly Entry[]>>>;
 }
 
+type Counterpart = (entry: Entry, own: SideIndex, other: SideIndex) => Entry | undefined;
+
+/** Matches the cases of versions on one machine, where equal thread counts go before equal roles. */
+export function matchVersions(sides: readonly Side[]): Match[] {
+  return matchSides(sides, onSameMachine, () => undefined);
+}
+
+/** Matches the cases of machines by their roles. A row that two machines share also shows a third one's value from any section. */
+export function matchMachines(sides: readonly Side[]): Match[] {
+  return matchSides(sides, onOtherMachine, inAnySection);
+}
+
 /**
- * Every case of every side, those of the first side first. Trial length never matters.
+ * Returns every case of every side, those of the first side first. Trial length never matters.
  *
- * @param isOneMachine - there, equal thread counts go before equal roles; between machines, roles go first.
+ * @param substitute - fills the gaps in a row that two sides share.
  */
-export function matchSides(sides: readonly Side[], isOneMachine: boolean): Match[] {
+function matchSides(
+  sides: readonly Side[],
+  counterpart: Counterpart,
+  substitute: (entry: Entry, other: SideIndex) => Entry | undefined,
+): Match[] {
   const indexes = sides.map(indexOf);
   const matched = new Set<Entry>();
   return indexes.flatMap((own, ownAt) =>
     own.entries.flatMap((entry) => {
       if (matched.has(entry)) return [];
-      const found = indexes.map((other, at) => {
-        if (at === ownAt) return entry;
-        return isOneMachine ? onSameMachine(entry, own, other) : onOtherMachine(entry, own, other);
-      });
+      const found = indexes.map((other, at) => (at === ownAt ? entry : counterpart(entry, own, other)));
       for (const one of found) if (one) matched.add(one);
-      // A row that two machines share also shows a third one's value, even if that stands in another section there.
-      const isCompleted = !isOneMachine && found.filter(Boolean).length > 1;
-      const all = isCompleted ? found.map((one, at) => one ?? inAnySection(entry, indexes[at])) : found;
+      const all =
+        found.filter(Boolean).length > 1 ? found.map((one, at) => one ?? substitute(entry, indexes[at])) : found;
       return [{ ...entry, occurrences: all.map((one) => one?.occurrences ?? []) }];
     }),
   );

@@ -62,3 +62,6 @@ function speedOf({ result }: ComparedCase, side: number): number {
   const timeOn = (at: number) => result.sides[at]?.figure?.estimate ?? Number.NaN;
   return timeOn(0) / timeOn(side);
 }
+
+export const MEANS_NOTE =
+  'Means are geometric, over the cases that every side measured, and each lab has the same weight.';

@@ -6,7 +6,7 @@ import type { OtherCode } from '../schema.ts';
 import type { Occurrence } from './cases.ts';
 import { type CaseCode, caseCode, isSameCode, isSameScenario } from './code-identity.ts';
 import { isShared, type Match } from './match-cells.ts';
-import { unequalWorkIn, withoutCalibrated, worksOf } from './workloads.ts';
+import { unequalWorkIn, worksOf } from './workloads.ts';
 
 const MAX_NAMED = 4;
 
@@ -30,21 +30,27 @@ function anyPairDiffers(runs: readonly Occurrence[], isSame: (a: CaseCode, b: Ca
   return codes.some((a, at) => codes.slice(0, at).some((b) => !isSame(a, b)));
 }
 
+export interface MarkedMatches {
+  readonly matches: readonly Match[];
+  readonly otherCode: OtherCode | null;
+}
+
 /**
- * Marks the matches that their code keeps out of all means. On one machine, the algorithm's code is what is being compared,
- * so only the benchmark loop counts. If no mean would remain, none is marked, and the headline says so.
+ * Marks the matches that their code keeps out of all means. If no mean would remain, none is marked, and the headline says so.
+ *
+ * @param differ - returns whether the code of a case differs in a way that distorts the comparison.
+ * @param candidatesIn - returns the timed cases that a mean may include.
  */
 export function withCodeMarks(
   matches: readonly Match[],
-  isOneMachine: boolean,
-): { matches: readonly Match[]; otherCode: OtherCode | null } {
+  differ: (runs: readonly Occurrence[]) => boolean,
+  candidatesIn: (timed: readonly Match[]) => readonly Match[] = (timed) => timed,
+): MarkedMatches {
   const timed = matches.filter((match) => isShared(match) && match.cell.outcomes === undefined);
-  const differ = isOneMachine ? differInScenario : differInCode;
   const changed = new Set(timed.filter(({ occurrences }) => differ(occurrences.flat())));
   if (changed.size === 0) return { matches, otherCode: null };
 
-  const candidates = isOneMachine ? timed : withoutCalibrated(timed, worksOf);
-  const averaged = candidates.filter((match) => unequalWorkIn(worksOf(match)) === undefined);
+  const averaged = candidatesIn(timed).filter((match) => unequalWorkIn(worksOf(match)) === undefined);
   const isLeftOut = averaged.some((match) => !changed.has(match) && !match.cell.simulatedNetwork);
   // Sections share cells.
   const cells = [...new Set([...changed].map(({ cell }) => cell))];
@@ -55,12 +61,11 @@ export function withCodeMarks(
   };
 }
 
-export function otherCodeWarning({ cases, subjects, isLeftOut }: OtherCode, isOneMachine: boolean): string {
+/** `3 cases, of mcs and ticket. The means leave them out.` */
+export function otherCodeText({ cases, subjects, isLeftOut }: OtherCode): string {
   const named = subjects.length > MAX_NAMED ? [...subjects.slice(0, MAX_NAMED - 1), 'others'] : subjects;
   const effect = isLeftOut
-    ? `The ${isOneMachine ? 'summary leaves' : 'means leave'} ${cases === 1 ? 'it' : 'them'} out.`
+    ? `The means leave ${cases === 1 ? 'it' : 'them'} out.`
     : 'That alone can explain the differences.';
-  const where = `${counted(cases, 'case')}, of ${listed(named)}`;
-  if (isOneMachine) return `The benchmark loop has changed in ${where}. ${effect} Record a new baseline.`;
-  return `The machines ran different code in ${where}. ${effect}`;
+  return `${counted(cases, 'case')}, of ${listed(named)}. ${effect}`;
 }

@@ -1,4 +1,5 @@
 /** Cases that count outcomes instead of time, as litmus tests do: how often each side saw a reordering. */
+
 import { counted, listed } from '../../../io/counted.ts';
 import { reorderedOf, shareText } from '../../../results/values/outcomes.ts';
 import type { ComparedOutcome, LabComparison } from '../schema.ts';

@@ -8,9 +8,8 @@ import { worded, wordedSection } from '../../../results/text/thread-wording.ts';
 import { threadsOf } from '../../../results/values/case-roles.ts';
 import type { SectionResults } from '../schema.ts';
 import { cpuUseOf, exclusionIn, isOversubscribed } from './cases.ts';
-import type { Match, Occurrence } from './match-cells.ts';
-import { isShared } from './match-cells.ts';
-import { costsOf, type Sample, speedupsOf } from './samples.ts';
+import { isShared, type Match, type Occurrence } from './match-cells.ts';
+import { type Sample, speedupsOf } from './samples.ts';
 
 /** A case with its name. */
 export interface Candidate extends Match {
@@ -38,11 +37,11 @@ export interface Place {
 }
 
 /** Times per operation. Each cell stands in the first of its sections. */
-export function planCosts(places: readonly Place[], isOneMachine: boolean): PlannedTable[] {
+export function planCosts(places: readonly Place[], sample: (runs: readonly Occurrence[]) => Sample): PlannedTable[] {
   const isNew = firstTime();
   return places.flatMap((place) => {
     const rows = place.rows.filter((row) => isNew(row));
-    return tableOf(place, 'cost', null, rows, (row, side) => costsOf(row.occurrences[side], isOneMachine));
+    return tableOf(place, 'cost', null, rows, (row, side) => sample(row.occurrences[side]));
   });
 }
 

@@ -86,7 +86,7 @@ function speedOver(slowest: MeanTime, time: MeanTime): FigureWithin {
 }
 
 function meanTime(cases: readonly SampledCase[], side: number): MeanTime {
-  const samples = cases.map(({ lab, occurrences }) => ({ lab, ...costsOf(occurrences[side], false) }));
+  const samples = cases.map(({ lab, occurrences }) => ({ lab, ...costsOf(occurrences[side]) }));
   const mean = Math.log(meanOfLabs(samples.map(({ lab, figure }) => ({ lab, value: figure?.estimate ?? Number.NaN }))));
   const runs = Math.min(...samples.map(({ values }) => values.length));
   const isSimulated = cases.some(({ occurrences }) => occurrences[side].some(({ cell }) => cell.simulated));
@@ -109,7 +109,7 @@ export interface SampledFactor {
 /** The two cases are taken to vary independently, because a slow phase may affect only one of them. */
 export function meanFactor({ estimate, runs, cases }: SampledFactor): LogMean {
   const values = runs.map((run) => run.estimate);
-  const ofCases = cases.reduce((sum, own) => sum + caseVariance(costsOf(own, false), own), 0);
+  const ofCases = cases.reduce((sum, own) => sum + caseVariance(costsOf(own), own), 0);
   const variance = Math.max(ofCases, standardErrorOf({ values, figure: runs[0] }) ** 2);
   return { ...uncertaintyOf(values, variance), mean: Math.log(estimate) };
 }

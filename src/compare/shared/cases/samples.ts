@@ -1,5 +1,6 @@
 /** From the cells of a side to what the statistics take: for each run, its blocks. */
 
+import { TAIL } from '../../../lab/conclude/quantities.ts';
 import { whyBelowLimit } from '../../../results/caveats/limits.ts';
 import { hasOfferedLoad } from '../../../results/caveats/saturation.ts';
 import { typicalP99 } from '../../../results/caveats/tail.ts';
@@ -41,31 +42,37 @@ interface Measurement {
 /** The control of figures that are not corrected for a drift of the machine. */
 const STEADY = 1;
 
-/**
- * Nanoseconds per operation.
- *
- * @param isOneMachine - the control is left out otherwise, since its value on one machine says nothing about another.
- */
-export function costsOf(occurrences: readonly Occurrence[], isOneMachine: boolean): Sample {
-  return sampleOf(occurrences, (one) => ({
-    blocks: [...blocksOf(one, isOneMachine).values()],
-    reported: costOf(one),
-  }));
+/** Nanoseconds per operation. The control is left out, since its value on one machine says nothing about another. */
+export function costsOf(occurrences: readonly Occurrence[]): Sample {
+  return sampleOf(occurrences, (one) => ({ blocks: [...blocksOf(one, false).values()], reported: costOf(one) }));
+}
+
+/** As `costsOf`, with the control by which the regression test corrects for a machine's drift. */
+export function costsWithControls(occurrences: readonly Occurrence[]): Sample {
+  return sampleOf(occurrences, (one) => ({ blocks: [...blocksOf(one, true).values()], reported: costOf(one) }));
 }
 
 /** Nanoseconds per operation; `null` unless the case may be ranked. */
 export function rankedTime(occurrences: readonly Occurrence[]): FigureWithin | null {
-  return exclusionIn(occurrences) ? null : costsOf(occurrences, false).figure;
+  return exclusionIn(occurrences) ? null : costsOf(occurrences).figure;
 }
 
 /** Returns the p99 of an open loop. It merges the same runs in the same way as the median, so that it stays above that. */
 export function p99Of(occurrences: readonly Occurrence[], { estimate: medianNs }: FigureWithin): number | undefined {
   const runs = countingRuns(occurrences.filter(hasScore));
-  const p99s = runs.flatMap(({ cell }) => (hasOfferedLoad(cell) ? typicalP99(cell) : null) ?? []);
+  const p99s = runs.flatMap(
+    (run) => (hasOfferedLoad(run.cell) ? (tabledP99(run) ?? typicalP99(run.cell)) : null) ?? [],
+  );
   if (p99s.length === 0 || p99s.length < runs.length) return undefined;
   const { estimate } = acrossRuns(p99s.map((ns) => ({ estimate: ns, low: null, high: null })));
   // Stalls in almost half of a run's trials raise its trimmed mean, but not the p99 of its median trial.
   return estimate >= medianNs ? estimate : undefined;
+}
+
+/** A case has one p99, so that of the run's own table goes first. */
+function tabledP99({ cell, record }: Occurrence): number | undefined {
+  const values = record.overview.tables.flatMap(({ rows }) => rows.flatMap(({ figures }) => figures));
+  return values.find((value) => value?.quantity === TAIL.id && value.cells.join() === cell.id)?.estimate;
 }
 
 /**

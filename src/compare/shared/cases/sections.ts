@@ -1,4 +1,4 @@
-import type { Row, SectionResults } from '../schema.ts';
+import type { FigureWithin, Measured, Row, SectionResults } from '../schema.ts';
 import { type Candidate, cellsKey, type Place } from './plan-tables.ts';
 
 export interface ComparedCase extends Candidate {
@@ -28,4 +28,9 @@ export function ofSharedLabs(sections: readonly ComparedSection[]): readonly Com
     rows.some(({ occurrences }) => occurrences.filter(([one]) => one?.record.lab.name === record.lab.name).length > 1),
   );
   return shared.length > 0 ? shared : sections;
+}
+
+/** `null` for a value that no chart or ranking may show. */
+export function rankedFigure(side: Pick<Measured, 'figure' | 'excluded'> | null): FigureWithin | null {
+  return side?.excluded === undefined ? (side?.figure ?? null) : null;
 }

@@ -7,18 +7,16 @@ import { isSimulated } from '../../../results/caveats/model-error.ts';
 import { differInMethod, METHOD_FACT, METHOD_NOTICE, methodOf } from '../../../results/format/method.ts';
 import type { Cell, LabResult } from '../../../results/format/schema.ts';
 import { paramText } from '../../../results/text/param-text.ts';
-import { hostKey } from '../runs/machine-identity.ts';
 import { POWER_LIMITS } from '../runs/power-limits.ts';
 import type { Side } from '../runs/read-sides.ts';
 import { differInSetup, setupOf } from './cases.ts';
 import { type Occurrence, recordsByLab } from './match-cells.ts';
 import { whyLeftOut } from './means.ts';
 import type { Place } from './plan-tables.ts';
-import { canMeasureDrift } from './samples.ts';
 import type { ComparedSection } from './sections.ts';
 
 /** Values are listed in the order of the sides. */
-export function setupNotes(sides: readonly Side[], places: readonly Place[], isOneMachine: boolean): string[] {
+export function setupNotes(sides: readonly Side[], places: readonly Place[]): string[] {
   const labs = [...new Set(places.map(({ record }) => record.lab.name))];
   const records = sides.map((side) => labs.map((lab) => recordsByLab(side).get(lab) ?? []));
   /** Nothing unless the sides differ within a lab: labs have settings of their own. */
@@ -33,12 +31,6 @@ export function setupNotes(sides: readonly Side[], places: readonly Place[], isO
       return `${name}${where}: ${text}.`;
     });
   };
-  const machines = sides.map(({ runs }) => runs[0].record.machine);
-  const mayBeOne =
-    !isOneMachine &&
-    machines.every(({ id, label }) => id === null && label === null) &&
-    new Set(machines.map(hostKey)).size === 1;
-  const lacksDrift = isOneMachine && !records.flat(2).every(canMeasureDrift);
   return [
     ...differing('The presets differ', ({ config }) => config.effort),
     ...differing('The trial lengths differ', (record) => (isSimulated(record) ? [] : `${record.config.trialMs} ms`)),
@@ -47,12 +39,6 @@ export function setupNotes(sides: readonly Side[], places: readonly Place[], isO
     ),
     ...differing('The versions of crosscore differ', ({ lab }) => lab.version),
     ...caseNotes(places),
-    ...(mayBeOne
-      ? ['The sides have equal hardware and no machine id. If they are one machine, add --same-machine.']
-      : []),
-    ...(lacksDrift
-      ? ['This system cannot pin threads, so its drift is not measured: alternate the runs of the sides.']
-      : []),
   ];
 }
 
@@ -140,4 +126,14 @@ const MAX_NAMED = 3;
 export function differingParams(all: readonly Pick<Occurrence, 'cell'>[]): string[] {
   const names = new Set(all.flatMap(({ cell }) => Object.keys(cell.params)));
   return [...names].filter((name) => name !== 'threads' && new Set(all.map(({ cell }) => cell.params[name])).size > 1);
+}
+
+/** CI jobs run on whatever hardware is free. `null`: all runs of the side had the same. */
+export function mixedHardware({ from, runs }: Side): string | null {
+  const describe = ({ cpu, topology }: LabResult['machine']) =>
+    `${cpu.model ?? 'unknown CPU'} with ${topology.cpus} CPUs`;
+  const kinds = new Set(runs.map(({ record }) => describe(record.machine)));
+  return kinds.size < 2
+    ? null
+    : `The runs in ${from} were merged, but their hardware differs: ${[...kinds].join('; ')}.`;
 }

@@ -1,4 +1,5 @@
 /** Cases that differ only in their thread count, across the sections of a lab and across machines. */
+
 import { listed } from '../../../io/counted.ts';
 import { sweepValue } from '../../../results/text/row-label.ts';
 import { fixedParams, threadsOf } from '../../../results/values/case-roles.ts';

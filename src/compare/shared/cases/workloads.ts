@@ -1,4 +1,5 @@
 /** What kind of work a case is on several machines, and whether it is the same work on all. For `compare` and `collect`. */
+
 import { threadsOf } from '../../../results/values/case-roles.ts';
 import { pairsOf } from '../../../results/values/pair-matrix.ts';
 import { cpusOf, usableCpus } from '../../../results/values/usable-cpus.ts';

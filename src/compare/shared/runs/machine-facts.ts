@@ -1,9 +1,7 @@
 /** The facts of machines and software that may explain a difference. */
 
-import { listed } from '../../../io/counted.ts';
 import { significant } from '../../../io/quantity.ts';
 import { isSimulated } from '../../../results/caveats/model-error.ts';
-import { processorKey } from '../../../results/format/machine-key.ts';
 import { METHOD_FACT, methodOf } from '../../../results/format/method.ts';
 import type { LabResult } from '../../../results/format/schema.ts';
 import { roundTripsText } from '../../../results/text/distance-text.ts';
@@ -55,16 +53,15 @@ const HOST_FACTS: Readonly<Record<string, Fact>> = {
   'Node.js': ({ machine }) => machine.runtime.node,
 };
 
-/** Tells a reboot between runs of one machine. */
-const BOOT: Fact = ({ environment }) => environment.bootId;
-
 /**
  * Those that differ between the sides, and how long a round trip between two CPUs took, whenever it is known: it shows
  * how far apart a host had put them.
  */
-export function differingFacts(sides: readonly Side[], isSameMachine: boolean): LabComparison['facts'] {
-  const known = isSameMachine ? { ...FACTS, ...HOST_FACTS, Boot: BOOT } : { ...FACTS, ...HOST_FACTS };
-  const facts = Object.entries(known).map(([name, fact]) => ({
+export function differingFacts(
+  sides: readonly Side[],
+  further: Readonly<Record<string, Fact>> = {},
+): LabComparison['facts'] {
+  const facts = Object.entries({ ...FACTS, ...HOST_FACTS, ...further }).map(([name, fact]) => ({
     name,
     values: sides.map(({ runs }) =>
       joined(runs.map(({ record }) => (name in HOST_FACTS && isSimulated(record) ? null : fact(record)))),
@@ -72,7 +69,8 @@ export function differingFacts(sides: readonly Side[], isSameMachine: boolean): 
   }));
   const roundTrips = { name: ROUND_TRIP_FACT, values: sides.map((side) => roundTripsText(recordsOf(side))) };
   return [
-    ...facts.filter(({ values }) => new Set(values).size > 1),
+    // A warning names the methods.
+    ...facts.filter(({ name, values }) => name !== METHOD_FACT && new Set(values).size > 1),
     ...(roundTrips.values.some((value) => value !== null) ? [roundTrips] : []),
   ];
 }
@@ -113,15 +111,4 @@ function vulnerabilitiesIn({ cpu }: LabResult['machine'], state: RegExp): string
   if (cpu.vulnerabilities === undefined) return null;
   const names = Object.entries(cpu.vulnerabilities).flatMap(([name, text]) => (state.test(text) ? name : []));
   return names.sort().join(', ') || 'none';
-}
-
-/** Returns a sentence if runs that are compared as those of one machine had different processors. */
-export function processorDifference(sides: readonly Side[], titles: readonly string[]): string | undefined {
-  const machines = sides.map(({ runs }) => runs.map(({ record }) => record.machine));
-  if (new Set(machines.flat().map(({ cpu }) => processorKey(cpu))).size < 2) return undefined;
-  const clauses = machines.map((own, side) => {
-    const models = new Set(own.map(({ cpu }) => cpu.model ?? 'an unknown processor'));
-    return `${titles[side]} ran on ${listed([...models])}`;
-  });
-  return `The processors differ, so a change in speed may not come from the code: ${clauses.join(', and ')}. Measure both sides on one machine.`;
 }

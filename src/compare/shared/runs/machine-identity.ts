@@ -1,4 +1,5 @@
 /** Which runs are of one machine, and what it is called. */
+
 import { counted } from '../../../io/counted.ts';
 import { machineKey, processorKey, withoutTopology } from '../../../results/format/machine-key.ts';
 import type { LabResult } from '../../../results/format/schema.ts';
@@ -17,13 +18,14 @@ export function hostKey(machine: Machine): string {
   return machineKey(machine) ?? `${os.platform === 'linux' ? profile : withoutTopology(profile)} ${processorKey(cpu)}`;
 }
 
-/**
- * Whether the files show that all runs had the same hardware, whatever their labels: by one id or, without ids, by one
- * label.
- */
+/** Whether the processors, topologies and ids are equal, also if none has an id. Labels do not matter. */
 export function isOneHost(machines: readonly Machine[]): boolean {
-  const keys = new Set(machines.map((one) => machineKey(one) ?? (one.label === null ? null : machineIdentity(one))));
-  return keys.size === 1 && !keys.has(null);
+  return new Set(machines.map(hostKey)).size === 1;
+}
+
+/** Whether the processors and topologies are equal. */
+export function haveEqualHardware(machines: readonly Machine[]): boolean {
+  return isOneHost(machines.map((machine) => ({ ...machine, id: null })));
 }
 
 /** The label, else the CPU's name. */

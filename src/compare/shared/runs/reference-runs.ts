@@ -15,11 +15,11 @@ export function isReference({ runs }: Side): boolean {
   return runs.every(({ path }) => path.startsWith(GALLERY + sep));
 }
 
-/** Returns the first side with the user's own runs, if another side is a reference machine. */
-export function ownSide(sides: readonly Side[]): Side | undefined {
+/** Returns the sides with the user's own runs, if another side is a reference machine. */
+export function ownSides(sides: readonly Side[]): Side[] {
   // A user may also name a file of the gallery as the own run, and add other machines to it.
   const isOther = sides.every(isReference) ? ({ isAdded = false }: Side) => isAdded : isReference;
-  return sides.some(isOther) ? sides.find((side) => !isOther(side)) : undefined;
+  return sides.some(isOther) ? sides.filter((side) => !isOther(side)) : [];
 }
 
 export function referenceNames(): string[] {

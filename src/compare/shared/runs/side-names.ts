@@ -2,14 +2,17 @@
 
 import type { LabResult } from '../../../results/format/schema.ts';
 import { SUITE_FOLDER } from '../../../results/format/suite-result.ts';
-import { cpuName, distinctCpuNames, machineName } from './machine-identity.ts';
+import { cpuName, distinctCpuNames } from './machine-identity.ts';
 import type { Side } from './read-sides.ts';
+import { ownSides } from './reference-runs.ts';
 
 const EXTENSION = /\.(?:json|json\.gz|zip|tar|tgz|tar\.gz)$/i;
 /** Where crosscore stores its results, unless it is told otherwise. */
 const USUAL_FOLDERS = ['reports', 'fleet', SUITE_FOLDER];
 /** A version on one machine has this name if its path tells nothing. */
 const VERSION = 'run';
+/** The user's run has this name beside reference machines, unless it has a label. */
+const OWN = 'yours';
 
 /** Some runs, and the file or folder that they came from. */
 interface Origin {
@@ -17,37 +20,45 @@ interface Origin {
   readonly records: readonly { readonly runId: string; readonly lab: { readonly name: string } }[];
 }
 
-/** Returns a distinct name for each side. Runs of one machine are named by their labels only if each side has its own. */
-export function sideTitles(sides: readonly Side[], isOneMachine: boolean): string[] {
-  if (sides.every(({ givenName }) => givenName !== undefined)) return sides.map(({ givenName }) => String(givenName));
-  const machines = sides.map(({ runs }) => {
-    const { machine } = runs[0].record;
-    return runs.every(({ record }) => record.machine.label === machine.label) ? machine : { ...machine, label: null };
+/** Returns a distinct name for each version. Labels are used only if each side has its own. */
+export function versionTitles(sides: readonly Side[]): string[] {
+  const labels = sides.flatMap((side) => labelledMachine(side).label ?? []);
+  const names = new Set(labels).size === sides.length ? labels : sides.map(() => VERSION);
+  return givenNames(sides) ?? distinctNames(names, originsOf(sides));
+}
+
+/** Returns a distinct name for each machine. One from `--with` has the name that was typed. */
+export function machineTitles(sides: readonly Side[]): string[] {
+  const machines = sides.map(labelledMachine);
+  const typed = sides.flatMap(({ isAdded, from }) => (isAdded ? from : []));
+  // Beside a typed name, a file's name would say less than the CPU's family.
+  const cpus = typed.length > 0 ? distinctCpuNames(machines) : machines.map(cpuName);
+  const own = ownSides(sides);
+  const names = sides.map((side, at) => {
+    if (side.isAdded) return side.from;
+    const name = machines[at].label ?? (own.length === 1 && own[0] === side ? OWN : cpus[at]);
+    return typed.includes(name) ? `${name} (own run)` : name;
   });
-  const origins = sides.map(({ from, runs }) => ({
+  return givenNames(sides) ?? distinctNames(names, originsOf(sides));
+}
+
+function givenNames(sides: readonly Side[]): string[] | undefined {
+  const names = sides.flatMap(({ givenName }) => givenName ?? []);
+  return names.length === sides.length ? names : undefined;
+}
+
+/** The machine keeps its label only if all runs of the side have it. */
+function labelledMachine({ runs }: Side): LabResult['machine'] {
+  const { machine } = runs[0].record;
+  return runs.every(({ record }) => record.machine.label === machine.label) ? machine : { ...machine, label: null };
+}
+
+function originsOf(sides: readonly Side[]): Origin[] {
+  return sides.map(({ from, runs }) => ({
     // One folder may hold the runs of several machines.
     path: sides.filter((other) => other.from === from).length > 1 ? runs[0].path : from,
     records: runs.map(({ record }) => record),
   }));
-  const isLabelled = new Set(machines.flatMap(({ label }) => label ?? [])).size === sides.length;
-  if (sides.some(({ isAdded }) => isAdded)) return namesBesideReferences(sides, machines, origins);
-  return distinctNames(isOneMachine && !isLabelled ? sides.map(() => VERSION) : machines.map(machineName), origins);
-}
-
-/** A machine from `--with` has the name that was typed. Another one is told from it by its CPU's family, if necessary. */
-function namesBesideReferences(
-  sides: readonly Side[],
-  machines: readonly LabResult['machine'][],
-  origins: readonly Origin[],
-): string[] {
-  const typed = sides.flatMap(({ isAdded, from }) => (isAdded ? from : []));
-  const cpus = distinctCpuNames(machines);
-  const names = sides.map(({ isAdded, from }, at) => {
-    const name = machines[at].label ?? cpus[at];
-    if (isAdded) return from;
-    return typed.includes(name) ? `${name} (own run)` : name;
-  });
-  return distinctNames(names, origins);
 }
 
 /** Returns whether a side's name does not tell it from another side, which has the same CPU or is of the same machine. */
@@ -104,4 +115,9 @@ function originNames(origins: readonly Origin[], areVersions: boolean): (string 
 function partsOf(path: string): string[] {
   const parts = path.replace(EXTENSION, '').split(/[/\\]/);
   return parts.filter((part) => !['', '.', '..'].includes(part));
+}
+
+/** `A` … `Z`, `A2` … */
+export function sideName(at: number): string {
+  return `${String.fromCharCode(65 + (at % 26))}${at < 26 ? '' : Math.floor(at / 26) + 1}`;
 }

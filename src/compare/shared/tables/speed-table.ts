@@ -1,10 +1,15 @@
-/** Tables with each side's values, and its speedups over one of the sides. */
+/** Tables with a column for each side, which has its values and its speedups over one of the sides. */
 
+import type { Backend } from '../../../contract.ts';
 import { CI, shortTimes } from '../../../io/quantity.ts';
+import { NOISY_NOTE } from '../../../results/caveats/noisy-value.ts';
+import { hasOfferedLoad } from '../../../results/caveats/saturation.ts';
 import { withDetails } from '../../../results/text/row-label.ts';
+import { BACKEND_NAMES } from '../../../results/text/series-style.ts';
 import type { ShownFigure, Source } from '../../../results/values/shown-figure.ts';
 import {
   type ColumnValues,
+  printedValues,
   type RowName,
   type ShownRow,
   type ShownTable,
@@ -16,7 +21,7 @@ import { sum } from '../../../stats/sum.ts';
 import type { Occurrence } from '../cases/cases.ts';
 import { type Context, doubtOf, intervalLabel, leadIn } from '../cases/leads.ts';
 import { betweenSides, MIN_RUNS_FOR_VARIANCE } from '../cases/run-variation.ts';
-import type { FigureWithin, KeyRow } from '../schema.ts';
+import type { FigureWithin, KeyRow, LabComparison } from '../schema.ts';
 
 /** Marks a row or a time that says little about the machines. */
 export const DIFFERS_MARK = '*';
@@ -35,6 +40,8 @@ const DIFFERENCE_NAMES = {
 export interface SpeedRow extends RowName {
   /** Its name without marks, for sentences and files. */
   readonly label: string;
+  /** Set if the row stands for a kind of algorithm in a suite: `ring`. */
+  readonly mainKind?: string;
   /** Set if the row is a point of a curve by thread count. */
   readonly threads?: number | undefined;
   /** `null`: the side has no measurement. */
@@ -48,6 +55,8 @@ export interface SpeedRow extends RowName {
 }
 
 export interface SpeedTable extends ShownTable {
+  /** The title without the speedups, for the slide and the CSV file. */
+  readonly plainTitle: string;
   /** The side to which the speedups refer. */
   readonly reference: number;
   /** Each side's speedup is absent if it has none, and for the reference itself. */
@@ -79,30 +88,41 @@ export function speedTable(
     sides.findIndex(({ name }) => name === context.relativeTo),
   );
   const pairs = rows.map(({ lead }) => sides.map((_, side) => lead && betweenSides(lead, side, reference)));
-  const speedupColumns = sides.flatMap((own, side): ColumnValues[] => {
-    if (pairs.every((ofRow) => ofRow[side] === undefined)) return [];
-    const values = pairs.map((ofRow) => speedupValue(ofRow[side], side, reference, context));
-    return [{ head: `${own.title}’s speedup`, detail: `over ${sides[reference].title}`, values }];
-  });
   const judged = pairs.flat().flatMap((pair) => pair ?? []);
   const onScreen = pairs.flatMap((ofRow, at) => (rows[at].isInReportOnly ? [] : ofRow.flatMap((pair) => pair ?? [])));
-  const columns = [...sideColumns(context, rows, ({ bySide }, side) => bySide[side]), ...speedupColumns];
+  const screenRows = rows.filter(({ isInReportOnly }) => !isInReportOnly);
+  const columns = sideColumns(context, [...rows.keys()], (at, side) => {
+    const [value, pair] = [rows[at].bySide[side], pairs[at][side]];
+    return value && pair ? { ...value, factor: speedupValue(pair, side, reference, context) } : value;
+  });
   const named = rows.map((row, at) => ({
     ...row,
     speedups: pairs[at].map((pair, side) =>
       pair?.isInOtherPhase ? undefined : pair && speedupIn(pair, side, reference),
     ),
   }));
-  const table = tableFromColumns(title, named, columns, {
-    notes: [...notes, ...speedupNotes(onScreen, reference, context)],
-    background: [
-      ...speedupNotes(judged, reference, context),
-      ...intervalNotes(rows, judged),
-      ...leadRules(judged, context),
-      ...background,
-    ],
-  });
-  return { ...table, reference };
+  const table = tableFromColumns(
+    judged.length > 0 ? `${title}, ${factorText(rows, sides[reference].title)}` : title,
+    named,
+    columns,
+    {
+      notes: [...new Set([...notes, ...noisyNotes(screenRows), ...doubtNotes(onScreen, context)])],
+      background: [
+        ...noisyNotes(rows),
+        ...doubtNotes(judged, context),
+        ...intervalNotes(rows, judged),
+        ...leadRules(judged, context),
+        ...background,
+      ],
+    },
+  );
+  return { ...table, plainTitle: title, reference };
+}
+
+/** A ratio of latencies at a fixed load is no speedup. */
+function factorText(rows: readonly SpeedRow[], reference: string): string {
+  const hasLatency = rows.some(({ lead, runs }) => lead && runs.flat().some(({ cell }) => hasOfferedLoad(cell)));
+  return hasLatency ? `and the factor by which it is better than on ${reference}` : `and the speedup over ${reference}`;
 }
 
 /** Returns the side to which speedups refer: the user's own, or else the slowest of those that have the most times. */
@@ -128,8 +148,7 @@ function doubtIn(pair: KeyRow, context: Context): string | null {
   return doubtOf(pair, leadIn(pair, context).fast, context);
 }
 
-function speedupValue(pair: KeyRow | undefined, side: number, reference: number, context: Context): ShownValue {
-  if (pair === undefined) return { text: '' };
+function speedupValue(pair: KeyRow, side: number, reference: number, context: Context): ShownValue {
   if (pair.isInOtherPhase) return { text: 'no verdict', tone: 'quiet' };
   const { estimate, fast, isClear } = leadIn(pair, context);
   const isDoubtful = doubtIn(pair, context) !== null;
@@ -145,17 +164,16 @@ function speedupValue(pair: KeyRow | undefined, side: number, reference: number,
   return { text, figure, tone: isClear ? undefined : 'quiet' };
 }
 
-function speedupNotes(pairs: readonly KeyRow[], reference: number, context: Context): string[] {
-  const { sides } = context;
+function doubtNotes(pairs: readonly KeyRow[], context: Context): string[] {
   const hasDoubt = pairs.some((pair) => !pair.isInOtherPhase && doubtIn(pair, context) !== null);
-  const notes = [
-    sides.length > 2 && pairs.length > 0 && `The speedups are relative to ${sides[reference].title}.`,
-    hasDoubt && '? marks a difference that may not be real.',
-  ];
-  return notes.filter((note) => note !== false);
+  return hasDoubt ? ['? marks a difference that may not be real.'] : [];
 }
 
-function intervalNotes(rows: readonly SpeedRow[], pairs: readonly KeyRow[]): string[] {
+export function noisyNotes(rows: readonly SpeedRow[]): string[] {
+  return rows.some(({ bySide }) => bySide.some((value) => value?.figure?.marks.includes('noisy'))) ? [NOISY_NOTE] : [];
+}
+
+export function intervalNotes(rows: readonly SpeedRow[], pairs: readonly KeyRow[] = []): string[] {
   const bounded = rows.flatMap(({ bySide, runs }) => runs.filter((_, side) => bySide[side]?.figure?.low != null));
   const hasSpeedupRange = pairs.some(({ speed }) => speed.some((own) => own?.low != null));
   const notes = [
@@ -173,7 +191,7 @@ function leadRules(pairs: readonly KeyRow[], context: Context): string[] {
   const isAssumed = [...labels].some((label) => label !== CI);
   const assumption = isAssumed ? `, which is assumed with fewer than ${MIN_RUNS_FOR_VARIANCE} runs` : '';
   const sentences = [
-    labels.size > 0 && `A speedup’s interval includes the variation between runs${assumption}.`,
+    labels.size > 0 && `A factor’s interval includes the variation between runs${assumption}.`,
     doubts.size > 0 && `Here, ? stands for “${[...doubts].join('” or “')}”.`,
     judged.length < pairs.length && 'No verdict: the core-to-core round trip was unlike that in the rest of the suite.',
   ];
@@ -199,4 +217,43 @@ export function differingThreads(counts: readonly (number | undefined)[]): strin
 export function withThreadCounts(name: string, counts: readonly (number | undefined)[]): string {
   const text = differingThreads(counts);
   return withDetails(name, text === undefined ? [] : [text]);
+}
+
+/** A table of words, with a column for each side. */
+export function wordsTable(
+  title: string,
+  rows: readonly { readonly name: string; readonly values: readonly (string | null)[] }[],
+  comparison: LabComparison,
+): ShownTable {
+  const columns = sideColumns(comparison, rows, ({ values }, side) =>
+    values[side] === null ? null : { text: values[side] },
+  );
+  return tableFromColumns(
+    title,
+    rows,
+    columns.map((column) => ({ ...column, isText: true })),
+  );
+}
+
+/** Returns the backend that a table's title names. */
+export function mainBackend(backends: readonly (Backend | undefined)[]): Backend | undefined {
+  return backends.includes('wasm') ? 'wasm' : backends.find(Boolean);
+}
+
+/** @param main - the backend in the table's title. */
+export function withOtherBackend(name: string, backend: Backend | undefined, main: Backend | undefined): string {
+  return backend === undefined || backend === main ? name : `${name} (in ${BACKEND_NAMES[backend]})`;
+}
+
+/** Returns the table with each factor in the text of its value, aligned within the column, for outputs that have only text. */
+export function withInlineFactors(table: ShownTable): ShownTable {
+  const factorIn = ({ styles }: ShownRow, at: number): string => styles?.[at].factor?.text ?? '';
+  const widths = table.columns.map((_, at) => Math.max(0, ...table.rows.map((row) => factorIn(row, at).length)));
+  const rows = table.rows.map((row) => ({
+    ...row,
+    values: printedValues(row).map((text, at) =>
+      widths[at] > 0 ? `${text} ${factorIn(row, at).padStart(widths[at])}` : text,
+    ),
+  }));
+  return { ...table, rows };
 }

@@ -10,7 +10,7 @@ export function keepNamesWhole(text: string, names: readonly string[]): string {
   return short.reduce((own, name) => own.replaceAll(name, () => name.replaceAll(' ', NO_BREAK_SPACE)), text);
 }
 
-/** Does so in the heads of the machines' values and speedups. */
+/** Does so in the heads of the sides' columns. */
 export function withUnbrokenNames(table: ShownTable): ShownTable {
   const names = table.heads.filter((_, at) => table.columns[at].series !== undefined);
   return { ...table, heads: table.heads.map((head) => keepNamesWhole(head, names)) };
