@@ -1,13 +1,15 @@
 /** A sample of same-values.deep.test.ts: the screen, the page, the slide and the CSV files have the same values. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { answerFor } from '../../src/compare/answer.ts';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { renderReport } from '../../src/report/page/page.ts';
 import { readResults } from '../../src/results/format/read-result.ts';
 import { readResultFile } from '../../src/results/format/result-file.ts';
+import { sideOf } from '../compare/series.ts';
 import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';
-import { expectSameValues } from './same-values.ts';
+import { expectSameComparedValues, expectSameValues } from './same-values.ts';
 
 const labs = await findLabs();
 const MESSAGE = 'zen3-kvm-2c/examples/message';
@@ -34,4 +36,9 @@ test('the slide on a user’s message marks the total CPU time, which its headli
   const { table } = await renderReport(await galleryRun(MESSAGE), { fileName: 'run.json', sha256: '' });
   const { heads, columns } = table!.table;
   expect(heads.filter((_, at) => columns[at].quantity === table!.compared.quantity)).toEqual(['total CPU']);
+});
+
+test('a comparison of a real machine with a simulated one', async () => {
+  const runs = await Promise.all(['zen3-kvm-2c/counters', 'laptop.simulated/counters'].map(galleryRun));
+  expectSameComparedValues(await answerFor(runs.map((run) => sideOf([run]))));
 });

@@ -64,11 +64,13 @@ function valuesIn(table: string): PageValue[] {
   return [...body.split('</tbody>')[0].matchAll(/<tr.*?<\/tr>/gs)].flatMap(([row]) => {
     const [name, ...cells] = cellsOf(row);
     if (row.startsWith('<tr class="group"')) group = textOf(name);
-    return cells.flatMap((cell, at) =>
-      /^<td class="(number|words)/.test(cell)
-        ? { group, row: textOf(/<b>.*?<\/b>/s.exec(name)?.[0]), column: heads[at + 1], text: textOf(cell) }
-        : [],
-    );
+    return cells.flatMap((cell, at) => {
+      if (!/^<td class="(number|words)/.test(cell)) return [];
+      // A comparison has each machine's factor below its value.
+      const [text, factor] = cell.split(/(?=<div class="factor)/).map((part) => textOf(part));
+      const value = { group, row: textOf(/<b>.*?<\/b>/s.exec(name)?.[0]), column: heads[at + 1], text };
+      return factor ? [value, { ...value, column: `${value.column}, factor`, text: factor }] : value;
+    });
   });
 }
 
@@ -255,13 +257,11 @@ export async function expectSameValues(record: LabResult, lab?: LabSpec): Promis
 export function expectSameComparedValues(answer: Answer): void {
   const page = renderComparison(answer);
   const { sides } = answer.comparison;
-  const sourceOf: SourceRule = ({ group, column, quantity, row }, title) => {
+  const sourceOf: SourceRule = ({ group, column, row }, title) => {
     const named = sides.filter(
       (side) => [group, column].map(plain).includes(plain(side.title)) || title.startsWith(`${plain(side.title)}: `),
     );
-    const speedup = sides.find(
-      (side) => quantity === 'speedup' && column.startsWith(side.title) && column !== side.title,
-    );
+    const speedup = sides.find((side) => column === `${side.title}, factor`);
     const reference = sides.filter(({ name }) => name === answer.comparison.relativeTo);
     const own = speedup ? [speedup, ...reference] : named;
     const isSimulated = (own.length > 0 ? own : sides).map(({ machine }) => machine.isSimulated);
