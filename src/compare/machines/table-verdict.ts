@@ -43,7 +43,9 @@ export function speedAnswer({ rows, reference }: SpeedTable, nouns: string, cont
   const timed = distinct.flatMap((row) => (row.lead && !row.lead.isInOtherPhase ? { row, lead: row.lead } : []));
   const fair = timed.filter(({ lead }) => lead.differs === undefined);
   const judged = fair.length > 0 ? fair : timed;
-  const withTimes = rows.filter(({ bySide }) => bySide.some((value) => speedOfFigure(value?.figure ?? null) > 0));
+  const withTimes = rows.filter(({ bySide }) =>
+    bySide.some((value) => speedOfFigure(value?.figure) > 0 && !value?.figure?.marks.includes('unranked')),
+  );
   const pairs = context.sides.flatMap((_, side) => {
     const leads = judged.flatMap(({ row, lead }) => {
       const pair = betweenSides(lead, side, reference);

@@ -22,7 +22,12 @@ export function seriesBars(table: ShownTable): ReadonlyMap<ShownRow, readonly (S
   if (sharing === undefined) return new Map();
   const drawnIn = ({ figures, isUnranked }: ShownRow): ShownRow['figures'] =>
     figures.map((figure, at) =>
-      columns[at].series !== undefined && !isUnranked && speedOfFigure(figure) > 0 ? figure : null,
+      columns[at].series !== undefined &&
+      !isUnranked &&
+      !figure?.marks.includes('unranked') &&
+      speedOfFigure(figure) > 0
+        ? figure
+        : null,
     );
   const groups = Map.groupBy(rows, (row) => (sharing === 'by row' ? row : row.group));
   const bars = new Map<ShownRow, (SeriesBar | undefined)[]>();

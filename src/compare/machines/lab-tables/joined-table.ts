@@ -21,7 +21,7 @@ import { statedValue } from '../../../results/text/figure-text.ts';
 import { withDetails } from '../../../results/text/row-label.ts';
 import { BACKEND_NAMES } from '../../../results/text/series-style.ts';
 import { shownTable } from '../../../results/values/overview-table.ts';
-import { shownFigure, sourceOf } from '../../../results/values/shown-figure.ts';
+import { shownFigure, sourceOf, withMark } from '../../../results/values/shown-figure.ts';
 import { preciseText, type ShownValue } from '../../../results/values/shown-table.ts';
 import type { Occurrence } from '../../shared/cases/cases.ts';
 import { differenceIn, leadOfCase } from '../../shared/cases/key-rows.ts';
@@ -288,7 +288,10 @@ function valueOn(screen: MachineScreen, column: JoinedColumn, row: number, joine
     const { key } = joined.columns.find(({ shared }) => shared === column) ?? column;
     const other = ownEntry(screen, joined.spec.name, joined.rows[row], key);
     const hasItsThreads = entries.some((own) => own?.row.cell.threads === other?.row.cell.threads);
-    return other?.figure && hasItsThreads ? { text: `${statedValue(other.figure)} (${other.row.cell.backend})` } : null;
+    if (!other?.figure || !hasItsThreads) return null;
+    const { cell } = other.row;
+    const figure = shownFigure({ ...other.figure, low: null, high: null }, sourceOf([cell]));
+    return { text: `${statedValue(figure)} (${cell.backend})`, figure: withMark(figure, 'unranked') };
   }
   const text = entryText(entry, (figure) => preciseText(figure) ?? statedValue(figure));
   const stored = storedValue(screen.found, entry);

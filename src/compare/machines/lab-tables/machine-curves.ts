@@ -88,7 +88,9 @@ function isRecommended({ runs }: SpeedRow): boolean {
 function pointsOn(side: number, rows: readonly SpeedRow[]): CurvePanel['lines'][number]['points'] {
   return rows.flatMap(({ threads, bySide }) => {
     const value = bySide[side]?.figure;
-    return threads !== undefined && value !== undefined && value.estimate > 0 ? { count: threads, value } : [];
+    // A value of another backend is no point of this curve.
+    if (threads === undefined || value === undefined || value.marks.includes('unranked')) return [];
+    return value.estimate > 0 ? { count: threads, value } : [];
   });
 }
 
