@@ -80,7 +80,7 @@ test.for([
       return subject === 'post-message' ? 1500 : 25;
     },
   );
-  expect(tables.at(-1)?.heads).toEqual(['1', '3', '7', '15']);
+  expect(tables.at(-1)?.heads).toEqual(['1 producer', '3 producers', '7 producers', '15 producers']);
   expect(text).toContain(sentence);
 });
 
