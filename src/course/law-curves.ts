@@ -22,6 +22,6 @@ export async function lawCurves(
   }
   const measured = points.map(({ x, reference, own }) => ({ x, y: reference ?? own }));
   const texts = { title, x, y, law: law.text, beside: others.map(({ label }) => label) };
-  const load = isTimed && { otherLoadPct: Math.round(100 * median(loads)) };
+  const load = isTimed && { isTimed, otherLoadPct: Math.round(100 * median(loads)) };
   return { ...texts, ...load, points: points.map((point) => ({ ...point, law: law.at(point.x, measured) })) };
 }

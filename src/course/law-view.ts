@@ -4,6 +4,7 @@ import { significant } from '../io/quantity.ts';
 import { linearAxis, logAxis } from '../report/charts/axis.ts';
 import { chartOptions } from '../report/charts/options.ts';
 import type { ViewResult } from '../report/charts/view.ts';
+import type { Source } from '../results/values/shown-figure.ts';
 import { busyWarning } from './busy-machine.ts';
 import type { Axis } from './exercise.ts';
 
@@ -17,6 +18,8 @@ export interface LawCurves {
   readonly law: string;
   /** The labels of the other curves. */
   readonly beside?: readonly string[];
+  /** Real threads were timed. The other charts show what the simulated network or a model has counted. */
+  readonly isTimed?: true;
   /** The share of the CPUs that other programs used meanwhile; absent: it does not matter. */
   readonly otherLoadPct?: number;
   /** By ascending x. */
@@ -44,6 +47,10 @@ const SERIES = [
 const OTHER_SHAPES = ['triangle', 'rect', 'crossRot', 'star'];
 /** A curve within this share of one on top of it is drawn wider, so that both are visible. */
 const OVERLAP = 0.02;
+
+export function lawSource({ isTimed }: LawCurves): Source {
+  return isTimed ? 'measured' : 'simulated';
+}
 
 export function lawView(curves: LawCurves): ViewResult {
   const { x, y, law, beside = [], points } = inMillions(curves);

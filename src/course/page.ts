@@ -6,7 +6,7 @@ import { scriptOf } from '../io/html/page-script.ts';
 import { pageScripts } from '../report/page/chart-scripts.ts';
 import { chartData, drawView } from '../report/page/section.ts';
 import type { Judgement } from './judgement.ts';
-import { lawView } from './law-view.ts';
+import { lawSource, lawView } from './law-view.ts';
 import { stagesOf } from './parts.ts';
 import { part, renderEvidence, renderResult, renderRung, type ShownExercise } from './result-view.ts';
 
@@ -33,7 +33,7 @@ export function coursePage(source: CoursePage): string {
   const { exercise, results, curves, command, handout, next, play } = source;
   const { id, title, task, rungs, parts } = exercise;
   const stages = stagesOf(parts, results);
-  const shown = curves ? [drawView('law-chart', curves, lawView(curves), 'measured')] : [];
+  const shown = curves ? [drawView('law-chart', curves, lawView(curves), lawSource(curves))] : [];
   const body = html`<a class="skip" href="#content">Skip to the result</a>
 <header>
 <p class="kicker">crosscore course / ${id}</p>

@@ -104,7 +104,7 @@ test('a run counts once, and one with other figures under the same id is named',
   expect(collection.duplicates.map(({ isEqual }) => isEqual)).toEqual([true, false]);
   expect(collection.unfinished.size).toBe(1);
   const lines = csv.trimEnd().split('\n');
-  expect(lines[0]).toBe(`${CELL_HEADER.trimEnd()},student,file,round_trip_ns`);
+  expect(lines[0]).toBe(`${CELL_HEADER.trimEnd()},student,file,round_trip_ns,source`);
   expect(lines).toHaveLength(1 + 2 * run.cells.length);
 });
 

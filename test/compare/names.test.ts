@@ -78,3 +78,12 @@ test.for([cellTable, trialTable])('each line of a CSV file has the name of its s
   const rows: { name: string }[] = parse(lines.join(''), { columns: true });
   expect([...new Set(rows.map(({ name }) => name))]).toEqual(['Zen 3', "'=Zen 5"]);
 });
+
+test.for([cellTable, trialTable])('each line of a CSV file says whether its case was simulated', (table) => {
+  const real = side('a.json');
+  const [{ record, ...run }] = real.runs;
+  const cells = record.cells.map((cell) => ({ ...cell, simulated: true as const }));
+  const simulated = { ...real, runs: [{ ...run, record: { ...record, cells } }] };
+  const rows: Record<string, string>[] = parse([...table([real, simulated], ['a', 'b'])].join(''), { columns: true });
+  expect([...new Set(rows.map(({ name, source }) => `${name} ${source}`))]).toEqual(['a measured', 'b simulated']);
+});

@@ -76,6 +76,12 @@ test('after a pass: the law beside both measurements, as a chart and as a table,
   expect(page).toContain('<th scope="row">one: messages per letter</th><td class="number">2.5</td>');
 });
 
+test('a chart is saved as measured only if it has timed real threads', () => {
+  const source = passed();
+  expect(coursePage(source)).toContain('"source":"simulated"');
+  expect(coursePage({ ...source, curves: { ...source.curves!, isTimed: true } })).toContain('"source":"measured"');
+});
+
 test('large numbers are in millions, in the chart and in words', () => {
   const point = { law: 4e7, reference: 3.5e7, own: 3e7 };
   const curves = {

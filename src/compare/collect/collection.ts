@@ -15,6 +15,7 @@ import type { Ratio } from '../../results/values/compare-cells.ts';
 import { SCENARIO_LAB } from '../../results/values/function-views.ts';
 import { reorderedOf, type SeenOutcome } from '../../results/values/outcomes.ts';
 import { resamplingOf } from '../../results/values/resampling.ts';
+import { sourceOf } from '../../results/values/shown-figure.ts';
 import { reportedRoundTripNs } from '../../results/values/trials-at-distance.ts';
 import { withValues } from '../files/run-csv.ts';
 import { type Case, casesOf, cpuUseOf, type Occurrence } from '../shared/cases/cases.ts';
@@ -31,8 +32,8 @@ import { Timings } from './timings.ts';
 import { type Traits, traitsOf } from './traits.ts';
 import { codeOf } from './unusual-code.ts';
 
-/** The columns of `cells.csv`, then where the run came from, and its round trip. */
-export const COLLECTION_HEADER = withValues(CELL_HEADER, ['student', 'file', 'round_trip_ns']);
+/** The columns of `cells.csv`, then where the run came from, its round trip, and whether the case was simulated. */
+export const COLLECTION_HEADER = withValues(CELL_HEADER, ['student', 'file', 'round_trip_ns', 'source']);
 
 /** A lab's findings need whole records, so they rest on at most so many. */
 const MAX_RECORDS_PER_LAB = 200;
@@ -176,7 +177,8 @@ export class Collection {
     const machine = this.#machineOf(reported, origin, row);
     if (reported.machine.label !== null) machine.labels.add(reported.machine.label);
     const roundTripNs = reportedRoundTripNs(reported);
-    const csv = lines.map((line) => withValues(line, [student, file, roundTripNs])).join('');
+    const sources = ownSections.flatMap(({ rows }) => rows.map(({ cell }) => sourceOf([cell])));
+    const csv = lines.map((line, at) => withValues(line, [student, file, roundTripNs, sources[at]])).join('');
     if (record === null) {
       machine.otherRoundTripsNs.push(Number(roundTripNs));
       return { csv, why: null };

@@ -4,6 +4,7 @@ import { placementMarks } from '../../results/caveats/placement-doubts.ts';
 import { CELL_HEADER, type CsvValue, cellLine, csvLine, paramsText } from '../../results/format/csv.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { resamplingOf } from '../../results/values/resampling.ts';
+import { sourceOf } from '../../results/values/shown-figure.ts';
 import { reportedRoundTripNs, withAllTrials } from '../../results/values/trials-at-distance.ts';
 import { failureOf, trialValue } from '../../results/values/value.ts';
 import { figuresOf } from '../collect/figures.ts';
@@ -18,14 +19,16 @@ function namedRuns(sides: readonly Side[], names: readonly string[]): { record: 
 
 /** A line for each cell and section of each run. */
 export function* cellTable(sides: readonly Side[], names: readonly string[]): Generator<string> {
-  yield withValues(CELL_HEADER, ['name', 'round_trip_ns']);
+  yield withValues(CELL_HEADER, ['name', 'round_trip_ns', 'source']);
   for (const { record, name } of namedRuns(sides, names)) {
-    const source = [name, reportedRoundTripNs(record)];
+    const origin = [name, reportedRoundTripNs(record)];
     const cells = new Map(record.cells.map((cell) => [cell.id, cell]));
     for (const section of record.sections) {
       const baseline = cells.get(section.baseline ?? '') ?? null;
-      for (const cell of section.cells.flatMap((id) => cells.get(id) ?? []))
-        yield withValues(cellLine(figuresOf(cell, baseline, resamplingOf(record)), { section }, record), source);
+      for (const cell of section.cells.flatMap((id) => cells.get(id) ?? [])) {
+        const line = cellLine(figuresOf(cell, baseline, resamplingOf(record)), { section }, record);
+        yield withValues(line, [...origin, sourceOf([cell])]);
+      }
     }
   }
 }
@@ -39,6 +42,7 @@ const TRIAL_COLUMNS = [
   ...['run', 'series', 'machine', 'profile', 'lab', 'cell', 'scenario', 'subject', 'backend', 'threads', 'placement'],
   ...['params', 'block', 'trial', 'value', 'unit', 'ops', 'duration_ns', 'overlap', 'control_ns', 'placement_warnings'],
   'name',
+  'source',
 ];
 
 /** A line for each trial of each run, in measured order. */
@@ -56,7 +60,7 @@ export function* trialTable(sides: readonly Side[], names: readonly string[]): G
         const { block, i, ops, durationNs, overlap, controlNs } = trial;
         const value = hasFailed ? null : trialValue(cell, trial);
         const measured = [block, i, value, metric.unit, ops, durationNs, overlap, controlNs];
-        yield csvLine([...origin, ...about, ...measured, marks, name]);
+        yield csvLine([...origin, ...about, ...measured, marks, name, sourceOf([cell])]);
       }
     }
 }

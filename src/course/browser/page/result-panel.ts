@@ -5,7 +5,7 @@ import { type Html, html } from '../../../io/html/html.ts';
 import { markCauses } from '../../../net/mark-causes.ts';
 import { showCharts } from '../../../report/page/live-charts.ts';
 import type { Failed } from '../../exercise.ts';
-import { lawView } from '../../law-view.ts';
+import { lawSource, lawView } from '../../law-view.ts';
 import { partClauses, type Stage, stagesOf } from '../../parts.ts';
 import { renderEvidence, renderRung, stopOf } from '../../result-view.ts';
 import type { CourseData, PageExercise } from '../data.ts';
@@ -82,7 +82,7 @@ export class ResultPanel {
   #showEvidence({ judgement, omitted, hasPassed, interruption }: Attempt): void {
     const { curves, playable, hasPrinted } = judgement;
     const shown = curves
-      ? [{ id: CHART, title: curves.title, result: lawView(curves), source: 'measured' as const, image: null }]
+      ? [{ id: CHART, title: curves.title, result: lawView(curves), source: lawSource(curves), image: null }]
       : [];
     const notes = [...omitted].map((title) => `Some measurements need Node.js, and are missing here: “${title}”`);
     if (interruption !== null) notes.push(`This report is incomplete. ${interruption}`);
