@@ -73,7 +73,8 @@ describeInBrowser('a collection in a browser', ({ folder, visit }) => {
         ['Machine', 'abcd'],
       ]) {
         await page.getByRole('button', { name }).click();
-        expect((await page.locator('.sortable tbody b').allTextContents()).join('')).toBe(order);
+        const names = await page.locator('.sortable tbody b').allTextContents();
+        expect(names.join('').replaceAll(' (outlier)', '')).toBe(order);
       }
     });
     expect(messages).toEqual([]);
