@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { identity } from '../../src/lab/measure/identity.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 
@@ -29,4 +29,17 @@ test('the commit is that of the checkout, never that of a repository around it',
   expect(identity(project).dirty).toBe(false);
   writeFileSync(join(project, 'new.txt'), '');
   expect(identity(project).dirty).toBe(true);
+});
+
+test('git is not started for a folder without a repository', ({ skip }) => {
+  skip(process.platform === 'win32', 'The stand-in for git is a shell script');
+  const project = temporaryFolder({ 'package.json': '{ "version": "1.2.3" }' });
+  writeFileSync(join(project, 'git'), '#!/bin/sh\n: > called\n', { mode: 0o755 });
+  vi.stubEnv('PATH', project);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  identity(project);
+  expect(existsSync(join(project, 'called'))).toBe(false);
+  mkdirSync(join(project, '.git'));
+  identity(project);
+  expect(existsSync(join(project, 'called'))).toBe(true);
 });

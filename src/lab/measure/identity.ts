@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { versionOf } from '../../io/version.ts';
 import { PROJECT } from '../../kernel/registry.ts';
@@ -6,6 +7,8 @@ import type { LabResult } from '../../results/format/schema.ts';
 
 /** Version and commit of a checkout; no commit if the folder is none, even inside another repository. */
 export function identity(project = PROJECT): Pick<LabResult['lab'], 'version' | 'commit' | 'dirty'> {
+  // On a Mac without the developer tools, starting git offers to install them.
+  if (!existsSync(join(project, '.git'))) return { version: versionOf(project), commit: null, dirty: null };
   const git = (...args: string[]) => {
     try {
       return execFileSync('git', [`--git-dir=${join(project, '.git')}`, `--work-tree=${project}`, ...args], {
