@@ -83,8 +83,20 @@ describe('the default run', async () => {
   });
 
   test('advises no way and prints no code, but points to one’s own message', () => {
-    const { sentence, code } = usual.overview.choice!;
-    expect([sentence, code]).toEqual([expect.stringMatching(/^To measure your own.*message\.js$/), '']);
+    expect(usual.overview.choice).toBeUndefined();
+    expect(aboutLogs(usual).note).toMatch(/^To measure your own.*message\.js$/);
+  });
+
+  test('states that finding on a machine with several distances too', async () => {
+    const large = await plannedFor(['ringbuf'], { coresPerL3: 4, threadsPerCore: 2 } as typeof TWO_CPUS, [
+      '--pin',
+      'cores',
+    ]);
+    const record = concludedFrom(
+      large,
+      (name, { threads }) => threads * (name === 'spsc-cached' ? 5 : (USUAL_NS[name] ?? 2000)),
+    );
+    expect(sentences(record).join()).toContain('log records at full speed');
   });
 
   test('leaves the integers under load and in bursts to --thorough', async () => {
