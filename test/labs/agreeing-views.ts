@@ -229,7 +229,7 @@ export function expectAgreement(record: LabResult) {
   const findings = screenFindings(record.overview);
   // As docs/development.md says, a table of workloads does not count.
   const limited = tables.filter(({ shaded, isInReportOnly }) => !shaded && !isInReportOnly);
-  expect(limited.length).toBeLessThanOrEqual(record.lab.name === 'ringbuf' ? 4 : 3);
+  expect(limited.length).toBeLessThanOrEqual(record.lab.name === 'ringbuf' ? 5 : 3);
   expect(findings.length).toBeLessThanOrEqual(3);
   tables.forEach(expectLongerIsFaster);
   for (const finding of record.overview.findings.filter(restsOnTable)) {

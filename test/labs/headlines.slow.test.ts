@@ -39,10 +39,13 @@ describe.for([...labs.values()].filter(({ name }) => !COUNTING.includes(name)))(
     if (charted.length > 0) expect(charted).toContain(sectionOf(record));
     // A quick run of rwlocks measures only registers, and so not the lab's object.
     const lacksObject = lab.name === 'rwlocks' && effort === 'quick';
-    expect(overview.choice !== undefined).toBe(lab.overview?.choice !== undefined && !lacksObject);
+    // The best way to pass a message depends on that message.
+    const comparesWays = lab.name === 'ringbuf' && effort !== 'quick';
+    expect(overview.choice !== undefined).toBe(lab.overview?.choice !== undefined && !lacksObject && !comparesWays);
     for (const { code, cell } of [overview.choice, overview.choice?.alternative].filter((one) => one !== undefined)) {
       const isThirdParty = /ringbuf-js|post-message|message-event|wait-async/.test(cell);
-      if (!isThirdParty) expect(code).toContain("from 'crosscore");
+      if (lab.overview?.choice?.pointer && cell === overview.choice?.cell) expect(code).toBe('');
+      else if (!isThirdParty) expect(code).toContain("from 'crosscore");
     }
   });
 });
