@@ -7,7 +7,7 @@ import { PROJECT } from '../../src/kernel/registry.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 
-export const urlOf = (path: string): string => JSON.stringify(pathToFileURL(join(PROJECT, path)).href);
+const urlOf = (path: string): string => JSON.stringify(pathToFileURL(join(PROJECT, path)).href);
 
 /** Both files can call it, from any thread. */
 const FINISH = `import { writeSync } from 'node:fs';

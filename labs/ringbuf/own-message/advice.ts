@@ -39,8 +39,8 @@ export function adviceOnOwnMessage(found: Findings, shape: MessageShape): Choice
   const hasBatches = measured.some(({ cases }) => cases.some(({ cell }) => isBatched(cell.params)));
   const sentence = [
     `${lead} ${nameOf(best)}, because ${reason}.`,
-    ...(shape.reusesObject && hasBatches ? [NO_BATCHES] : []),
     ...limitsOf(wayOf(best), shape, best.cell.params),
+    ...(shape.reusesObject && hasBatches ? [NO_BATCHES] : []),
     ...elsewhere,
   ].join(' ');
   const choice = { sentence, cell: best.cell.id, code: programFor(wayOf(best), shape, best.cell.params), table: 0 };
