@@ -114,6 +114,7 @@ export function recordResults(checkout: string, release: string): void {
     record(`lab:${lab} --quick --budget 5`, `of-${lab}`, () => `results/${lab}.json`);
   record('lab:function labs/function/primes.js --quick --budget 5', 'of-function', () => 'results/function.json');
   record('lab docs/examples/increments.js --quick --budget 5', 'of-scenarios', () => 'results/own-scenarios.json');
+  record('lab:ringbuf docs/examples/message.js --quick --budget 5', 'of-message', () => 'results/own-message.json');
   record('lab:locks --param insideNs=50,2000 --quick --budget 5', 'of-sweep', () => 'results/sweep.json');
   record('suite --labs latency,counters --budget 10', 'of-suite', () => 'suite.json');
   record(`${SMALL_RUN} --threads 1,4 --machine xeon-2s`, 'simulated', () => 'results/simulated.json');
