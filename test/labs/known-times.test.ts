@@ -94,5 +94,7 @@ describe.for([
 test('the advice says among which rows its object is the fastest, and gives its value', () => {
   const times: Record<string, number> = { 'counter()': 20, 'per-thread': 2 };
   const { record } = inventedScreen('counters', { shape: {} }, (name) => times[name] ?? 100);
-  expect(record.overview.choice?.sentence).toMatch(/takes 20 ns, which is faster than counter\(.* in JavaScript\. To measure/);
+  expect(record.overview.choice?.sentence).toMatch(
+    /takes 20 ns, which is faster than counter\(.* in JavaScript\. To measure/,
+  );
 });

@@ -32,7 +32,7 @@ export function labPaths(): string[] {
     .sort();
 }
 
-export function referenceFolder(): string {
+function referenceFolder(): string {
   return `${GALLERY}/${readText(join(PROJECT, REFERENCE_FILE)).trim()}`;
 }
 
