@@ -140,7 +140,7 @@ test('collect, its CSV file, the index and an export name the round trip', async
   printCollection({ columns: 200, colour: false, line: (text = '') => lines.push(text) }, collected);
   expect(lines.join('\n')).toMatch(/^ +m0 +60 ns .*\n +m1 +450 ns /m);
   expect(renderCollection(collected)).toMatch(/m1<\/b> <span><\/span><\/th><td[^>]*>450 ns/);
-  expect(csv.join('')).toMatch(/0\.json,60\n.*1\.json,450\n/s);
+  expect(csv.join('')).toMatch(/0\.json,60,measured\n.*1\.json,450,measured\n/s);
   expect(readFileSync(writeIndex(folder, ['m1.json']), 'utf8')).toMatch(/m1 · .* · core-to-core round trip 450 ns/);
   expect(
     exportTimes(caseTimes(sideOf([atOneDistance(runs[1])])), EXPORT_FORMATS['github-action-benchmark']),

@@ -195,7 +195,7 @@ describe('runs of one machine', () => {
       writeFileSync(join(own, 'anna', `${at}.json`), JSON.stringify(record));
     const csv: string[] = [];
     const { summary, collection } = await collect([own], new AbortController().signal, (part) => csv.push(part));
-    expect(csv.slice(1).map((lines) => Number(lines.split(',').at(-1)))).toEqual([NEAR, FAR, FAR]);
+    expect(csv.slice(1).map((lines) => Number(lines.split(',').at(-2)))).toEqual([NEAR, FAR, FAR]);
     expect([collection.empty, summary.machines[0].runIds.size]).toEqual([[], 2]);
     expect(new Set(summary.machines[0].timings.rankable().map(timeNs).map(Math.round))).toEqual(new Set([10, 240]));
     expect(summaryNotes(summary, collection).join()).toContain('1 run with a core-to-core round trip of 60 ns');
