@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { bestRow, cheapestRow } from '../../src/lab/conclude/best-row.ts';
+import { beatsAll, bestRow, cheapestRow } from '../../src/lab/conclude/best-row.ts';
 import { COST, type Quantity } from '../../src/lab/conclude/quantities.ts';
 import { exactRun, type Times } from './exact-rows.ts';
 
@@ -23,6 +23,15 @@ test('a small loss is no tie if a finding would state it', () => {
 
 test('a large loss is no tie, even if it is uncertain', () => {
   expect(best({ tas: [150, 2], ticket: 100 })).toEqual(['ticket', 'ticket']);
+});
+
+test.for([
+  [{ tas: 100, ticket: 200 }, true],
+  [{ tas: 100, ticket: 101, mcs: 200 }, false],
+  [{ tas: 100, ticket: [150, 2] }, false],
+] as [Times, boolean][])('the cheapest row of %j beats all others: %s', ([times, expected]) => {
+  const { found, rows } = exactRun(times);
+  expect(beatsAll(found, rows.tas, Object.values(rows))).toBe(expected);
 });
 
 test('rows are ranked by the given cost', () => {

@@ -208,6 +208,8 @@ describe('a user’s message', () => {
     expect([code, sentence]).toEqual([expect.stringContaining('maxDelayMs'), expect.stringContaining('reuse')]);
     const atFullSpeed = concludedFrom(await plan(file), (_, { params }) => 1000 / params.batch);
     expect(atFullSpeed.overview.choice?.code).toContain('const send = ');
+    const onlyBatches = concludedFrom(await plan(file, '--param', 'batch=50'), () => 100).overview.choice;
+    expect([onlyBatches?.code, onlyBatches?.sentence]).toEqual(['', expect.stringContaining('reuse')]);
   });
 
   test('a queue gets a delay instead of a timer, but sends a single burst as one batch', async () => {

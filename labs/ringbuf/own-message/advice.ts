@@ -1,6 +1,6 @@
 /** The best way for a user's message, with its limits and its program. */
 import { isBatched } from '../../../bench/messages/loops.ts';
-import { bestRow, cheapestRow } from '../../../src/lab/conclude/best-row.ts';
+import { beatsAll, bestRow } from '../../../src/lab/conclude/best-row.ts';
 import { canAdvise } from '../../../src/lab/conclude/interrupted.ts';
 import {
   COST,
@@ -26,7 +26,10 @@ export function adviceOnOwnMessage(found: Findings, shape: MessageShape): Choice
     .filter(({ cases }) => cases.length > 0);
   const last = workloads.at(-1);
   const best = last && bestRow(found, last.cases, cost);
-  if (last === undefined || best === undefined || !canAdvise(found.record, [])) return undefined;
+  if (measured.length === 0 || !canAdvise(found.record, [])) return undefined;
+  if (last === undefined)
+    return { sentence: `No way is advised. ${NO_BATCHES}`, cell: measured[0].cases[0].cell.id, code: '', table: 0 };
+  if (best === undefined) return undefined;
 
   const nameOf = ({ cell }: SummaryRow): string => caseName(cell, shape);
   const wayOf = (row: SummaryRow): RingSpec => found.subject(row) as RingSpec;
@@ -35,7 +38,7 @@ export function adviceOnOwnMessage(found: Findings, shape: MessageShape): Choice
     .filter(([way]) => way !== nameOf(best))
     .map(([way, alike]) => `With ${listed(alike.map(({ name }) => name))}, use ${way}.`);
   const lead = elsewhere.length > 0 ? `With ${last.name}, use` : 'Use';
-  const reason = reasonFor(cost, best === cheapestRow(found, last.cases, cost));
+  const reason = reasonFor(cost, beatsAll(found, best, last.cases, cost));
   const hasBatches = measured.some(({ cases }) => cases.some(({ cell }) => isBatched(cell.params)));
   const sentence = [
     `${lead} ${nameOf(best)}, because ${reason}.`,
@@ -66,7 +69,7 @@ function candidatesAmong(cases: readonly SummaryRow[], { reusesObject }: Message
     .sort((a, b) => hasTimer(a) - hasTimer(b));
 }
 
-function reasonFor(cost: Quantity, isCheapest: boolean): string {
-  if (cost === COST) return isCheapest ? 'it passed the most messages' : 'no other way is clearly faster';
-  return isCheapest ? 'it took the least CPU time' : 'no other way takes clearly less CPU time';
+function reasonFor(cost: Quantity, isClearWinner: boolean): string {
+  if (cost === COST) return isClearWinner ? 'it passed the most messages' : 'no other way is clearly faster';
+  return isClearWinner ? 'it took the least CPU time' : 'no other way takes clearly less CPU time';
 }

@@ -1,15 +1,8 @@
 /** The best way for a user's requests, under the condition that was measured last, and its program. */
 import { printedProgram } from '../../../bench/requests/program.ts';
+import { beatsAll } from '../../../src/lab/conclude/best-row.ts';
 import { canAdvise } from '../../../src/lab/conclude/interrupted.ts';
-import {
-  bestRow,
-  COST,
-  cheapestRow,
-  type Findings,
-  listed,
-  type RequestFile,
-  type RequestWay,
-} from '../../../src/lab.ts';
+import { bestRow, COST, type Findings, listed, type RequestFile, type RequestWay } from '../../../src/lab.ts';
 import type { Choice } from '../../../src/results/format/schema.ts';
 import { AT_RATE, NO_PAUSE } from './cases.ts';
 import { type Ranking, rankingsIn, wayOf } from './ranking.ts';
@@ -28,7 +21,7 @@ export function adviceOnRequests(found: Findings, { name, reply }: RequestFile):
   const elsewhere = [...Map.groupBy(winners, (winner) => wayOf(winner.best))]
     .filter(([other]) => other !== wayOf(best))
     .map(([other, alike]) => `With ${listed(alike.map(({ condition }) => condition))}, use ${other}.`);
-  const reason = reasonFor(last, best === cheapestRow(found, last.rivals, last.cost));
+  const reason = reasonFor(last, beatsAll(found, best, last.rivals, last.cost));
   const advice = `With ${last.condition}, use ${wayOf(best)}, because ${reason}.`;
   return {
     sentence: [advice, ...way.limits(reply), ...elsewhere].join(' '),
@@ -38,9 +31,9 @@ export function adviceOnRequests(found: Findings, { name, reply }: RequestFile):
   };
 }
 
-function reasonFor({ cases, rivals, cost }: Ranking, isCheapest: boolean): string {
+function reasonFor({ cases, rivals, cost }: Ranking, isClearWinner: boolean): string {
   if (cases.length === 1) return 'no other way was measured';
   if (rivals.length === 1) return 'no other way kept up or had enough usable trials';
-  if (cost === COST) return isCheapest ? 'it was the fastest' : 'no other way is clearly faster';
-  return isCheapest ? 'it took the least CPU time' : 'no other way takes clearly less CPU time';
+  if (cost === COST) return isClearWinner ? 'it was the fastest' : 'no other way is clearly faster';
+  return isClearWinner ? 'it took the least CPU time' : 'no other way takes clearly less CPU time';
 }

@@ -103,12 +103,13 @@ function settingsIn(found: Findings): string[] {
   });
 }
 
-function notesOn({ record }: Findings, { shape }: RequestFile): string[] {
+function notesOn({ record }: Findings, { shape, reply }: RequestFile): string[] {
   const notes: string[] = [];
   if (record.cells.some(({ trials }) => trials.some(({ figures }) => figures?.repliesVary)))
     notes.push(
       '`reply` does not always give the same answer to a message, so the replies were counted but not compared.',
     );
+  if (reply.isAsync) notes.push('A worker of pool() awaits each reply before it starts the next. The others do not.');
   if (shape.hasBuffer) notes.push('Every way copies the buffers. A transfer was not measured.');
   return notes;
 }

@@ -77,7 +77,7 @@ function whyIncomparable(sides: readonly Side[]): string {
   if ([...one, ...other].every(isFunctionLab) && !one.some((lab) => other.includes(lab)))
     return `The runs measured different functions, ${one.join(', ')} and ${other.join(', ')}: the module, its local imports or the number of items differ. Run the same module on both sides.`;
   return one.some((lab) => other.includes(lab))
-    ? 'The two sides have no timed case in common: run both sides with the same --subjects and --backend, and the same --section and --threads.'
+    ? 'The two sides have no timed case in common: run both sides with the same --subjects and --backend, and the same --section, --threads and --param.'
     : `Expected runs of the same lab, found ${one.join(', ')} and ${other.join(', ')}: compare runs of one lab.`;
 }
 

@@ -27,12 +27,25 @@ export function cheapestRow(
   return ranked(found, rows, cost).at(0)?.row;
 }
 
+/** Returns whether a finding would call the cost of every other row higher than that of `best`. */
+export function beatsAll(
+  found: Findings,
+  best: SummaryRow,
+  rows: readonly SummaryRow[],
+  cost: Quantity = COST,
+): boolean {
+  return rows.every((row) => row === best || isClearlyDearer(found, row, best, cost));
+}
+
 /** Returns whether the cost of `row` is within a tie of that of `best`, and a finding would not call it higher. */
 export function tiesWith(found: Findings, row: SummaryRow, best: SummaryRow, cost: Quantity = COST): boolean {
   if (row === best) return true;
-  const ratio = found.figure(row, best, {}, cost).at(0);
-  if (ratio === undefined || outcomeOf(found.record, ratio).kind === 'gain') return false;
+  if (found.figure(row, best, {}, cost).length === 0 || isClearlyDearer(found, row, best, cost)) return false;
   return ranked(found, [best, row], cost).some((rank) => rank.row === row && rank.isTie);
+}
+
+function isClearlyDearer(found: Findings, row: SummaryRow, than: SummaryRow, cost: Quantity): boolean {
+  return found.figure(row, than, {}, cost).some((ratio) => outcomeOf(found.record, ratio).kind === 'gain');
 }
 
 function ranked(found: Findings, rows: readonly SummaryRow[], cost: Quantity): { row: SummaryRow; isTie: boolean }[] {

@@ -40,3 +40,11 @@ test('printed code has a block for each file, and any other comment stays in its
     '// receiver.js, with handle()\nhandle(a &lt; b);',
   ]);
 });
+
+test('advice that the opening has stated, and that has no code, leaves no empty part', async () => {
+  const choice = { sentence: 'Use mutex().', cell: record.cells[0].id, code: '' };
+  const own = { ...record, overview: { ...record.overview, choice } };
+  const text = await renderPage(own, { fileName: 'run.json', sha256: '' });
+  expect(text).toContain('Use mutex().');
+  expect(text).not.toMatch(/What to use<\/h2>\s*(<p><\/p>)?\s*<\/section>/);
+});
