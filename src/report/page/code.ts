@@ -7,5 +7,5 @@ const START_OF_FILE = /\n+(?=\/\/ [\w.-]+\.[cm]?[jt]s\b)/;
 export function renderCode(code: string): Html[] {
   return code
     .split(START_OF_FILE)
-    .map((file) => html`<div class="code"><pre tabindex="0"><code>${file}</code></pre></div>`);
+    .map((file) => html`<div class="code"><pre tabindex="0"><code>${file}</code></pre></div>\n`);
 }

@@ -53,11 +53,6 @@ export class FirstMention {
     return isNew;
   }
 
-  /** The page will not state the finding. */
-  omit(finding: Finding): void {
-    this.#findings.add(finding);
-  }
-
   /** The text without the sentences that the page has had. */
   unsaid(text: string): string {
     const fresh: string[] = [];

@@ -1,7 +1,7 @@
 /** Whether a run's tables already show what a finding or a section would say. */
 import { isControl } from '../../results/caveats/ranking-rule.ts';
-import type { Figure, Finding, LabResult } from '../../results/format/schema.ts';
-import { figuresOf, sectionFindings } from '../../results/text/finding-text.ts';
+import type { Figure, LabResult } from '../../results/format/schema.ts';
+import { sectionFindings } from '../../results/text/finding-text.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 
 /** A case's time, its rate, and a ratio of these. */
@@ -27,9 +27,4 @@ export function hasTabledValues(record: LabResult, summary: SectionSummary, scor
   if (figures.length > 0) return figures.every((figure) => isTabled(record, figure, scored));
   const tabled = new Set(record.overview.tables.flatMap(({ rows }) => rows.flatMap(({ cells }) => cells)));
   return summary.rows.every(({ cell }) => tabled.has(cell.id) || scored.has(cell.id) || isControl(cell, record));
-}
-
-/** Returns whether a finding says nothing beyond the tables: no other value, no cause and no advice. */
-export function repeatsTables(record: LabResult, finding: Finding, scored: ReadonlySet<string>): boolean {
-  return !finding.cause && !finding.note && figuresOf(finding).every((figure) => isTabled(record, figure, scored));
 }

@@ -6,6 +6,7 @@ import { channel, open } from 'crosscore';
 const IDS = Array.from({ length: 1000 }, (_, id) => id);
 
 if (isMainThread) {
+  /** @type {import('crosscore').Channel<{ id: number }>[]} */
   const logs = [channel({ maxDelayMs: 1 })];
   new Worker(new URL(import.meta.url), { workerData: { logs } });
   const ids = [];
