@@ -242,7 +242,7 @@ test("the table has the values, ratios and intervals of each run's report", asyn
   const { csv } = await collectFiles({ 'a.json': bytes(run) });
   const [summary] = summarize(run);
   const expected = summary.rows.map(
-    (row) => `${cellLine(row, summary, run).trimEnd()},a,a.json,${reportedRoundTripNs(run) ?? ''}`,
+    (row) => `${cellLine(row, summary, run).trimEnd()},a,a.json,${reportedRoundTripNs(run) ?? ''},measured`,
   );
   expect(csv.trimEnd().split('\n').slice(1)).toEqual(expected);
 });

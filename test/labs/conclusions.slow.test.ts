@@ -20,11 +20,11 @@ test.for(['ringbuf', 'locks', 'counters', 'barriers'])(`the views of %s agree, w
   expectAgreement(randomRun(lab, MACHINES['a hybrid laptop'], SEED));
 });
 
-test('where mutex() is last of eight, screen and page say what it costs, and still have its code', async () => {
+test('where mutex() is last of eight, screen and page say what it costs, and lead to the rate limiter', async () => {
   const record = await reconcluded(recordedRun('xeon/locks'));
   expect(record.overview?.choice).toMatchObject({
-    sentence: expect.stringContaining('it takes 1.3x as long as tas.'),
-    code: expect.stringContaining('mutex()'),
+    sentence: expect.stringMatching(/use mutex\(\).*it takes 1\.3x as long as tas\..*rate-limiter\.js/),
+    code: '',
     alternative: {
       // tas is for teaching only.
       sentence: expect.stringMatching(

@@ -14,6 +14,7 @@ import type { PlannedCell } from '../../src/lab/plan/plan.ts';
 import { pick, pickAll, versus } from '../../src/lab.ts';
 import type { Cell, LabResult, OverviewTable } from '../../src/results/format/schema.ts';
 import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
+import { shownTable } from '../../src/results/values/overview-table.ts';
 import { scalingLaws } from '../../src/results/values/scaling-laws.ts';
 import { sideOf } from '../compare/series.ts';
 import type { SyntheticMachine } from '../machine/synthetic-machine.ts';
@@ -42,7 +43,7 @@ function shownCurve({ cells }: LabResult, tables: readonly OverviewTable[], subj
     cells.filter((cell) => cell.subject === subject && rows.some((row) => row.cells.includes(cell.id)));
   const workloadOf = ({ scenario, backend, params }: Cell): string =>
     JSON.stringify([scenario, backend, { ...params, threads: 0 }]);
-  const curve = tables.filter(({ heads }) => heads.includes('2')).flatMap(casesIn);
+  const curve = tables.filter(({ heads }) => heads.some((head) => /^2( \w+)?$/.test(head))).flatMap(casesIn);
   const workloads = new Set(curve.map(workloadOf));
   return tables
     .flatMap(casesIn)
@@ -76,9 +77,8 @@ describe.each([
       const record = run(name, machine, (subject, { threads }) => (times[subject] ?? 150_000) / threads);
       expect(fastestNamed(record), record.headline).toBe(expected);
       const screen = screenOf(labs.get(name)!, record, { verbose: false, registry });
-      const { rows } = screen.tables.find(
-        ({ title }) => title === record.overview.tables[record.overview.choice!.table!].title,
-      )!;
+      const chosen = shownTable(record, record.overview.tables[record.overview.choice!.table!]);
+      const { rows } = screen.tables.find(({ title }) => title === chosen.title)!;
       const maxThreads = name === 'structures' ? 16 : Infinity;
       for (const subject of curves) {
         const curve = shownCurve(record, screen.tables, subject);

@@ -21,6 +21,7 @@ const { scripts, dependencies } = studentManifest(project);
 const listing = execFileSync(...npm('pack', '--dry-run', '--json', '--ignore-scripts'), {
   cwd: PROJECT,
   encoding: 'utf8',
+  maxBuffer: 2 ** 24,
 });
 const files = projectEntries(PROJECT, listing).flatMap((entry) => ('path' in entry ? [entry] : []));
 const names = new Set(files.map(({ name }) => name));
