@@ -8,6 +8,7 @@ import { ProvisionalTable } from '../../src/lab/measure/provisional-table.ts';
 import type { CellRun, RunProgress } from '../../src/lab/measure/run.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import type { OverviewTable } from '../../src/results/format/schema.ts';
+import { shownTable } from '../../src/results/values/overview-table.ts';
 import { invent, recordOf, subjects } from '../labs/invented-runs.ts';
 import { scriptedRun } from '../labs/scripted-machine.ts';
 
@@ -23,7 +24,7 @@ test.for([...(await findLabs())])('%s: the provisional table has the cases of th
     cells: record.cells.filter(({ id }) => own.some(({ cell }) => cell.id === id)),
   }));
   const [final] = overviewTables(lab.overview, new Findings(record, subjects));
-  expect(provisional.update(runs)?.rows).toEqual(final.rows);
+  expect(provisional.update(runs)?.rows).toEqual(shownTable(record, final).rows);
   expect(provisional.update(runs)).toBeUndefined();
 });
 

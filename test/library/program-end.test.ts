@@ -344,8 +344,8 @@ test("the threads get the program's arguments, but do not take themselves for it
   expect(JSON.parse(stdout)).toEqual(Array(2).fill([false, '--rate', '3']));
 });
 
-const SLOW_SINK = `export default function () {
-  const write = (chunk) => sleep(300).then(() => fs.appendFileSync('out', chunk));
+const slowSink = (lastChunkMs: number): string => `export default function () {
+  const write = (chunk) => sleep(chunk === 'b' ? ${lastChunkMs} : 300).then(() => fs.appendFileSync('out', chunk));
   const stream = new WritableStream({ write });
   return transfer(stream, [stream]);
 }`;
@@ -359,7 +359,7 @@ test('an idle thread writes all chunks that its stream has accepted, however lon
     ${WRITE_ALL}
     await exited;
     clearInterval(alive);`;
-  const outcome = await run(SLOW_SINK, main);
+  const outcome = await run(slowSink(300), main);
   expect({ ...outcome, file: String(outcome.file) }).toMatchObject({ ...CLEAN, file: 'ab' });
 });
 
@@ -367,7 +367,11 @@ test.for(['await threads.close();', ''])('%# chunks that the deadline cuts off f
   const main = `const threads = pool({ threads: 1, closeTimeoutMs: 20 });
     const writer = (await threads.run(0, url)).getWriter();
     ${closing} ${WRITE_ALL}`;
-  expect(await run(SLOW_SINK, main)).toMatchObject({ code: 1, stderr: expect.stringContaining('writes may be lost') });
+  // A chunk that ends could do so within the grace period of a thread that had nothing open at its deadline.
+  expect(await run(slowSink(1e9), main)).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('writes may be lost'),
+  });
 });
 
 test('an unread stream does not keep the program alive', async () => {
