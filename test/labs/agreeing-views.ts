@@ -191,7 +191,7 @@ function expectOneChoice(record: LabResult) {
   const { rows: shown } = tables[choice.table!];
   const column = shown.map(({ cells }) => cells.indexOf(choice.cell)).find((at) => at >= 0)!;
   // The cost may be stated against an algorithm for teaching or an unfair lock. Neither is the alternative.
-  const rival = shown.find(({ name }) => choice.sentence.endsWith(` ${name}.`))?.cells[column];
+  const rival = shown.find(({ name }) => choice.sentence.includes(` ${name}.`))?.cells[column];
   const measured = summarize(record).flatMap(({ rows }) => rows);
   const [fastest, object, alternative] = [rival, choice.cell, choice.alternative?.cell].map((id) =>
     measured.find(({ cell }) => cell.id === id),
