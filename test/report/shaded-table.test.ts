@@ -60,7 +60,10 @@ test('the page and the slide open with the declared table, which has the recomme
   expect(groups).toEqual(['unfair spinning', 'FIFO', 'unfair sleeping', 'called from JavaScript']);
   expect(figure.match(/(?<=colspan=")\d/g)).toEqual(['3', '3', '2', '1']);
   expect(opening).toContain(`<b>${costs.onScreen?.title}</b>`);
-  expect(/id="choice".*?<\/section>/s.exec(page)![0]).not.toContain('class="board"');
+  // The opening has the advice and its table, and this run has no code, so nothing is left for "What to use".
+  expect(locks.overview.choice).toBeDefined();
+  expect(locks.overview.choice!.code).toBeFalsy();
+  expect(page).not.toContain('id="choice"');
 
   expect(slide!.table.rows.map(({ name, values }) => [name, ...values])).toEqual(transposed);
   expect(slide!.table.rows[0].styles!.map(({ shade }) => shade)).toEqual([1, 1, 0, 6, 4, 0, 0, 0, 0]);
