@@ -41,7 +41,7 @@ export class Inbox {
     });
   }
 
-  /** Ends a trial, and returns how many of the kept messages are wrong. A message that nobody has sent counts as one. */
+  /** Ends a trial, and returns how many of the kept messages are wrong. A message that was never sent counts as one. */
   countWrong(originals: Originals): number {
     let wrong = this.receiver.hasSurplus() ? 1 : 0;
     for (const [position, message] of this.#kept)

@@ -43,7 +43,7 @@ export function stepText({ event, op, word, sleeps, ...step }: TraceStep): strin
   }
 }
 
-/** `tryPop returns 7`. It names the call, so that nobody takes the value for the result of the step. */
+/** `tryPop returns 7`. It names the call, so that the value is not read as the result of the step. */
 export function returnText({ thread, call, text }: Returned, step: TraceStep): string {
   const owner = thread === step.thread ? '' : ` of thread ${thread}`;
   return `${call.name}${owner} returns ${text}`.trimEnd();

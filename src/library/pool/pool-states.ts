@@ -10,7 +10,7 @@
  * | timed-out | finishes its background work     | first        | busy; ending when its event loop is empty                 |
  * | busy      | runs a task                      | if `hasRoom` | idle; streaming; abandoned if its task is aborted or its  |
  * |           |                                  |              | map fails                                                 |
- * | abandoned | runs a task that nobody awaits   | no           | idle; stuck after replaceAfterMs                          |
+ * | abandoned | runs a task that is not awaited  | no           | idle; stuck after replaceAfterMs                          |
  * | stuck     | has done so for too long         | no           | idle; replaced if a broadcast waits for it, or other work |
  * |           |                                  |              | waits and all `threads` are stuck (or `replaceWhen` is    |
  * |           |                                  |              | 'any')                                                    |
