@@ -56,6 +56,14 @@ test('a reduction combines in the order of the ranges', async () => {
   expect(threads.reduce('first', { to: 2 ** 31 - 1, grain: 1 }, Math.max, 0)).toBe(2 ** 31 - 2 ** 19);
 });
 
+test.each([
+  [2 ** 16, 64],
+  [2 ** 20, 128],
+  [2 ** 30, 1024],
+])('a reduction over %i indices has %i ranges, because short ones read memory slowly', (to, ranges) => {
+  expect(threads.reduce('first', to, (count) => count + 1, 0)).toBe(ranges);
+});
+
 test('by default a slow share is stolen from, and a static schedule keeps each share on its thread', () => {
   threads.for('uneven', 12, 3);
   const owners = Array.from({ length: 20 }, () => {

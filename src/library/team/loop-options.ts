@@ -43,7 +43,8 @@ const MAX_INDEX = 2 ** 31 - 1;
 /** The blocks of a reduction depend on its length alone, so that its rounding does not depend on the machine. */
 const MIN_BLOCKS = 64;
 const MAX_BLOCKS = 1024;
-const INDICES_PER_BLOCK = 1024;
+/** A sum over arrays that exceed the caches takes 1.5x as long in blocks of 1,024 indices. */
+const INDICES_PER_BLOCK = 8192;
 
 export function requireLoopOptions(call: string, range: number | LoopOptions<unknown>, ...further: string[]): void {
   if (typeof range === 'object') requireOptions(call, range, ...OPTIONS, ...further);
