@@ -31,6 +31,16 @@ test('the commit is that of the checkout, never that of a repository around it',
   expect(identity(project).dirty).toBe(true);
 });
 
+test('a run that is recorded in the gallery leaves the code unchanged, unlike an edit', ({ skip }) => {
+  skip(spawnSync('git', ['--version']).status !== 0, 'Git is not installed');
+  const project = temporaryFolder({ 'package.json': '{}', 'lab.ts': '', 'reports/gallery/old/suite.json.gz': '' });
+  commitAll(project);
+  for (const name of ['suite', 'locks']) writeFileSync(join(project, `reports/gallery/old/${name}.json.gz`), 'new');
+  expect(identity(project).dirty).toBe(false);
+  writeFileSync(join(project, 'lab.ts'), 'new');
+  expect(identity(project).dirty).toBe(true);
+});
+
 test('git is not started for a folder without a repository', ({ skip }) => {
   skip(process.platform === 'win32', 'The stand-in for git is a shell script');
   const project = temporaryFolder({ 'package.json': '{ "version": "1.2.3" }' });

@@ -20,9 +20,11 @@ export function identity(project = PROJECT): Pick<LabResult['lab'], 'version' | 
       return null;
     }
   };
-  const status = git('status', '--porcelain', '--untracked-files=no');
+  // Recording the gallery replaces its runs, which are no part of the code.
+  const code = ['--', '.', ':!reports'];
+  const status = git('status', '--porcelain', '--untracked-files=no', ...code);
   // A new file can be a subject or a lab, but the results that `--out` writes change nothing.
-  const added = git('ls-files', '--others', '--exclude-standard', '--', '.', ':!*.json', ':!*.html');
+  const added = git('ls-files', '--others', '--exclude-standard', ...code, ':!*.json', ':!*.html');
   return {
     version: versionOf(project),
     commit: git('rev-parse', '--short', 'HEAD')?.trim() ?? null,
