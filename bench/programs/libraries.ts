@@ -6,7 +6,6 @@ import { runTool } from '../../src/cli/terminal/command.ts';
 import { EXIT, UsageError } from '../../src/cli/terminal/failure.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { interleave, SEED_FLAG } from './interleave.ts';
-import { compareLogRecords } from './libraries/log-records.ts';
 import { compareLoops, LOOP_TASKS } from './libraries/loops/compare.ts';
 import { Runner } from './libraries/runner.ts';
 import { SWEEPS } from './libraries/sweeps.ts';
@@ -14,8 +13,7 @@ import { sweepTable, taskTable } from './libraries/table.ts';
 import { TASKS, type Task } from './libraries/tasks.ts';
 import { WrongResult } from './libraries/trial.ts';
 
-const LOG_RECORDS = 'log-records';
-const NAMES = [...[...TASKS, ...SWEEPS].map(({ name }) => name), LOG_RECORDS, ...Object.keys(LOOP_TASKS)];
+const NAMES = [...[...TASKS, ...SWEEPS].map(({ name }) => name), ...Object.keys(LOOP_TASKS)];
 const FLAGS = {
   only: { type: 'list', what: `only these tasks: ${NAMES.join(', ')}` },
   seed: SEED_FLAG,
@@ -45,7 +43,6 @@ async function run(args: Arguments): Promise<number> {
       for (const task of sweep.tasks) perSecond.push(await measure(task, seed));
       process.stdout.write(`\n${sweepTable(sweep, perSecond)}\n`);
     }
-    if (names.includes(LOG_RECORDS)) process.stdout.write(`\n${await compareLogRecords(ROUNDS, seed)}\n`);
     for (const name of names.filter((one) => one in LOOP_TASKS))
       process.stdout.write(`\n${await compareLoops(LOOP_TASKS[name], ROUNDS, seed)}\n`);
   } catch (error) {

@@ -39,16 +39,6 @@ test.each(ALL_TASKS)(
   120_000,
 );
 
-test('every program of log-records delivers its records in order, and gets a CPU time', () => {
-  const folder = temporaryFolder({
-    'run.mjs': `
-      import { compareLogRecords } from ${sourceOf('log-records.ts')};
-      console.log(await compareLogRecords(1, 7));`,
-  });
-  const { stdout, stderr } = spawnSync(process.execPath, [`${folder}/run.mjs`], { encoding: 'utf8', timeout: 110_000 });
-  expect(stdout.match(/`.* \| \d\.\d+ \|/g), stderr).toHaveLength(5);
-}, 120_000);
-
 test('every form begins with crosscore and has another library to compare', () => {
   for (const task of TASKS)
     for (const { programs } of task.forms) {
@@ -105,8 +95,6 @@ test('a ratio pairs the values of one round, so that a slow period cancels', () 
 
 test('a batched peer is compared with batched crosscore, which is faster above 1x', () => {
   const speeds = {
-    crosscore: 100,
-    'post-message': 10,
     'crosscore-arrays': 400,
     'post-message-arrays': 200,
     'crosscore-fields': 500,

@@ -51,10 +51,6 @@ const integers: Task<number> = {
   isCorrectBatch: countsUp,
   forms: [
     {
-      title: 'one at a time',
-      programs: { crosscore: '`ring()`, `for await`', 'post-message': '`postMessage`', comlink: 'comlink' },
-    },
-    {
       title: 'written singly, read in batches',
       programs: { 'crosscore-batch-reader': '`ring()`, `batches()`', 'ringbuf-js': 'ringbuf.js, polling' },
     },
@@ -110,7 +106,6 @@ const records = messages('records', 'A stream of records with four numbers', {
 const objects = messages(
   'objects',
   'A stream of objects with five fields',
-  SINGLY,
   { title: 'batches of 64', programs: { 'crosscore-arrays': '`channel()`, `sendMany`', ...POSTED_ARRAYS } },
   {
     title: 'batches of 64, encoded',
