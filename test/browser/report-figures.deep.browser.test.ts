@@ -40,8 +40,12 @@ describeInBrowser('the figures of a report', ({ folder, visit }) => {
   test.for(MAIN_LABS.flatMap((lab) => [[lab, 'two CPUs'] as const, [lab, 'two L3 caches'] as const]))(
     'the first screen of %s on %s has the picture, and then what to use',
     async ([lab, machine]) => {
-      const { messages } = await visit((await reportOf(lab, machine)).address, WINDOW, async (page) => {
+      const { record, address } = await reportOf(lab, machine);
+      const { messages } = await visit(address, WINDOW, async (page) => {
         const picture = (await page.locator('figure').first().boundingBox())!;
+        expect(picture.y + picture.height).toBeLessThanOrEqual(WINDOW.viewport.height);
+        // The ring lab advises no way for messages in general.
+        if (!record.overview.choice?.sentence) return expect(lab).toBe('ringbuf');
         const advice = (await page.locator('.advice').boundingBox())!;
         expect(advice.y).toBeGreaterThanOrEqual(picture.y + picture.height);
         expect(advice.y + advice.height).toBeLessThanOrEqual(WINDOW.viewport.height);

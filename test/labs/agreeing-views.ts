@@ -8,14 +8,12 @@ import { html } from '../../src/io/html/html.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { shownSummaries } from '../../src/report/charts/shown-summaries.ts';
 import { renderReport } from '../../src/report/page/page.ts';
-import { scoreboardOf } from '../../src/report/scoreboard/scoreboard.ts';
 import type { Cell, Choice, Figure, Finding, LabResult, OverviewTable } from '../../src/results/format/schema.ts';
 import { statedValue } from '../../src/results/text/figure-text.ts';
 import {
   figuresOf,
   findingText,
   headlineCells,
-  leadingFinding,
   restsOnTable,
   screenFindings,
   sectionAnswers,
@@ -286,23 +284,10 @@ export async function expectPageAgreement(record: LabResult) {
   const { page, chart, table } = await renderReport(record, { fileName: 'run.json', sha256: '' });
   const { tables, choice } = record.overview;
   const findings = screenFindings(record.overview);
-  const tabled = tables.flatMap(({ rows }) =>
-    rows.flatMap(({ figures }) => figures.flatMap((value) => value?.cells ?? [])),
-  );
-  const scored = scoreboardOf(record, shownSummaries(record))?.cases ?? [];
-  const isInTables = ({ cells }: Figure) => cells.every((id) => [...tabled, ...scored].includes(id));
   const cited = tables.filter((_, at) => [...findings, choice].some((statement) => statement?.table === at));
   // A shaded table leaves a missing case empty, where the terminal has a dash.
   const values = cited.flatMap(({ rows }) => rows.flatMap((row) => row.values)).filter((text) => text !== '–');
-  // The page leaves out a section's bare sentence if its tables have those values.
-  const stated = record.overview.findings.filter(
-    (own) =>
-      own.table !== undefined ||
-      own.cause ||
-      own === leadingFinding(record.overview) ||
-      !figuresOf(own).every(isInTables),
-  );
-  for (const text of [...statementsOf(stated, choice), choice?.alternative?.code ?? '', ...values])
+  for (const text of [...statementsOf(record.overview.findings, choice), choice?.alternative?.code ?? '', ...values])
     for (const line of text.split('\n')) expect(page.includes(html`${line}`.text), line).toBe(true);
   if (table && findings.length > 0) {
     expect(table.headline).toContain(findingText(findings[0]));
