@@ -18,6 +18,7 @@ import { readDeclarations } from './declarations.ts';
 import { jsonSchemas } from './json-schemas.ts';
 import { renderMessageScreen, renderMessagesExcerpt, renderRingExcerpt, renderScreen } from './lab-screen.ts';
 import { lessonFiles } from './lessons/lessons.ts';
+import { realRings, renderSpeedupRange } from './lessons/real-rings.ts';
 import { renderLockCosts } from './lock-costs.ts';
 import { lockCurvePicture } from './lock-curve.ts';
 import { renderMachineComparison } from './machine-comparison.ts';
@@ -56,6 +57,7 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
     }),
     withBlocks('README.md', {
       screen: renderRingExcerpt(headline.record),
+      range: renderSpeedupRange(await realRings()),
       messages: renderMessagesExcerpt(headline.record),
       machines: await renderMachineComparison(),
     }),

@@ -5,6 +5,7 @@ import { ROWS } from '../../bench/programs/native/rows.ts';
 import { PROBES, renderCatalogue } from '../../scripts/sync/catalogue.ts';
 import { replaceBlock, withLabScripts } from '../../scripts/sync/generated.ts';
 import { renderRingExcerpt } from '../../scripts/sync/lab-screen.ts';
+import { type RealRings, renderSpeedupRange } from '../../scripts/sync/lessons/real-rings.ts';
 import { renderMachineComparison } from '../../scripts/sync/machine-comparison.ts';
 import { headlineSpeedup, medianRun, readHeadlineRuns } from '../../scripts/sync/median-run.ts';
 import { platformOf } from '../../scripts/sync/record-origin.ts';
@@ -90,10 +91,20 @@ test('the README shows four rings with their backoff, and without simulated colu
   expect(table).not.toContain('*');
 });
 
-test('the README compares machines in a few rows without marks or footnotes', async () => {
-  const lines = (await renderMachineComparison()).split('\n').slice(1, -1);
-  expect(lines.length).toBeLessThanOrEqual(6);
-  expect(lines.slice(2).filter((line) => !/^ {2}[a-z -]+( +[\d.]+ [nµm]s){3}$/.test(line))).toEqual([]);
+test('the README compares machines by the ring, the lock, the counter and the barrier, and explains its marks', async () => {
+  const text = await renderMachineComparison();
+  const rows = [...text.matchAll(/^ {2}([a-z]+)[ *]+(?: +~?[\d.]+ [nµm]s){3}$/gm)];
+  expect(rows.map(([, name]) => name)).toEqual(['ring', 'lock', 'counter', 'barrier']);
+  for (const mark of ['*', '~'])
+    expect(text.includes(`${mark} ${mark === '*' ? 'The' : 'marks'}`)).toBe(rows.some(([row]) => row.includes(mark)));
+});
+
+test('the range of the ring’s gain covers every machine at each of its distances', () => {
+  const machines = [
+    { near: { speedup: 15 }, far: { speedup: 2.4 } },
+    { near: { speedup: 4.6 }, far: undefined },
+  ];
+  expect(renderSpeedupRange(machines as RealRings[])).toMatch(/2 machines.* 2\.4x and 15x .* median of 4\.6x/);
 });
 
 test('of two middle runs, the one with the lower speedup is shown', () => {

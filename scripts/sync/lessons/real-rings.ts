@@ -1,4 +1,4 @@
-/** The tables of real machines on which the class of 90 minutes bases two of its discussions. */
+/** The rings of our real machines, for two discussions in the class of 90 minutes and for the README. */
 import type { Backend } from '../../../src/contract.ts';
 import { findingsIn } from '../../../src/course/browser/write/recorded-figures.ts';
 import { judge } from '../../../src/course/predict/judge.ts';
@@ -53,6 +53,13 @@ export function renderSpeedups(machines: readonly RealRings[]): string {
     times ? `${shortTimes(times.speedup)} at ${Number(times.coreToCoreNs.toPrecision(2))} ns` : MISSING;
   const rows = machines.map(({ machine, near, far }) => [`\`${machine}\``, text(near), text(far)]);
   return markdownTable(['machine', 'speedup, nearest cores', 'speedup, distant cores'], rows);
+}
+
+/** Returns a sentence with the range and the median of the values of `renderSpeedups`. */
+export function renderSpeedupRange(machines: readonly RealRings[]): string {
+  const speedups = machines.flatMap(({ near, far }) => (far ? [near.speedup, far.speedup] : near.speedup));
+  const [lowest, middle, highest] = [Math.min(...speedups), median(speedups), Math.max(...speedups)].map(shortTimes);
+  return `On our ${machines.length} machines, both changes together gain between ${lowest} and ${highest} in WebAssembly, with a median of ${middle}.`;
 }
 
 export function renderSlowdowns(machines: readonly RealRings[]): string {
