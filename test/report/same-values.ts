@@ -116,7 +116,7 @@ const FACTORS: Record<string, Record<string, number>> = {
 const NUMBER = /(\d[\d,]*(?:\.\d+)?) ?([nµm]?s\b|[Mk]?\/s|%|x)?/;
 
 /** Returns whether the first number of a text is the line's value, rounded. Without a unit, its scale may be in a title. */
-function states(text: string, { value, low, high, unit }: Line): boolean {
+function states(text: string, { value, low, high, unit, column }: Line): boolean {
   const [, digits, printedUnit] = NUMBER.exec(text) ?? [];
   const [printed, exact] = [Number(digits.replaceAll(',', '')), Number(value || low || high)];
   const lastDigit = 10 ** -(digits.split('.')[1]?.length ?? 0);
@@ -124,7 +124,9 @@ function states(text: string, { value, low, high, unit }: Line): boolean {
   return factors.some((factor) => {
     const scaled = exact / factor;
     if (text.startsWith('<') && value !== '') return scaled <= printed;
-    return Math.abs(scaled - printed) <= Math.max(0.051 * printed, 0.51 * lastDigit);
+    // A machine's factor is printed as the quotient of two times, each rounded to three digits.
+    const ofTimes = column.endsWith(', factor') ? 0.01 * printed : 0;
+    return Math.abs(scaled - printed) <= Math.max(0.051 * printed, 0.51 * lastDigit) + ofTimes;
   });
 }
 

@@ -2,6 +2,7 @@
 
 import { counted } from '../../io/counted.ts';
 import { CI, ratioText, times } from '../../io/quantity.ts';
+import type { ShownFigure } from '../../results/values/shown-figure.ts';
 import {
   type ColumnValues,
   type ShownTable,
@@ -17,6 +18,7 @@ import {
   noisyNotes,
   type SpeedTable,
   sideColumns,
+  sourceOfSides,
 } from '../shared/tables/speed-table.ts';
 import { hasVerdicts, verdictText } from './verdict.ts';
 
@@ -28,7 +30,11 @@ export function meanTable(comparison: VersionComparison): ShownTable {
   return tableFromColumns(
     `Speed relative to ${sides[0].title}, geometric mean`,
     rows.map(({ title, cases }) => ({ name: `${title} (${counted(cases, 'benchmark')})` })),
-    sideColumns(comparison, rows, ({ speed }, side) => (speed[side] === null ? null : { text: times(speed[side]) })),
+    sideColumns(comparison, rows, ({ speed }, side) => {
+      const estimate = speed[side];
+      if (estimate === null) return null;
+      return { text: times(estimate), figure: speedFigure({ estimate, low: null, high: null }, side, comparison) };
+    }),
   );
 }
 
@@ -69,18 +75,18 @@ function speedupsOverFirst(row: Row, { sides }: LabComparison): (FigureWithin | 
 function changeColumns(rows: readonly Row[], comparison: VersionComparison): ColumnValues[] {
   const names = comparison.sides.map(({ title }) => title);
   return comparison.sides.slice(1).flatMap(({ name }, nth) => {
-    const texts = rows.map((row) => speedAndVerdict(row, nth + 1, comparison));
+    const changes = rows.map((row) => speedAndVerdict(row, nth + 1, comparison));
     const verdicts = rows.map((row, at): ShownValue => {
       const { verdict = 'same', isSameCode = null } = row.against.find(({ side }) => side === name) ?? {};
       const namesCode = (verdict === 'faster' || verdict === 'slower') && isSameCode !== null;
       return {
-        text: texts[at][1],
+        text: changes[at][1],
         tone: TONES[verdict],
         remark: namesCode ? `${isSameCode ? 'same' : 'other'} code` : undefined,
       };
     });
     const head = speedHead(nth + 1, names) + (hasVerdicts(comparison) ? ` (${CI})` : '');
-    const speeds = { head, values: texts.map(([text]) => (text === null ? null : { text })) };
+    const speeds: ColumnValues = { head, hasIntervals: true, values: changes.map(([speed]) => speed) };
     return hasVerdicts(comparison) ? [speeds, { head: 'verdict', isText: true, values: verdicts } as const] : [speeds];
   });
 }
@@ -91,11 +97,21 @@ function speedHead(side: number, names: readonly string[]): string {
 }
 
 /** Compares a side with the first one. */
-function speedAndVerdict(row: Row, side: number, comparison: LabComparison): [speed: string | null, verdict: string] {
+function speedAndVerdict(
+  row: Row,
+  side: number,
+  comparison: LabComparison,
+): [speed: ShownValue | null, verdict: string] {
   const against = row.against.find((one) => one.side === comparison.sides[side].name);
   if (against === undefined) return [null, ''];
   if (row.sides[0]?.excluded || row.sides[side]?.excluded) return [null, against.verdict];
   const speed = ratioText(against.ratio);
   const marks = [against.hasOtherScenario && 'other loop', against.hasOtherParameters && 'other parameters'];
-  return [[speed, ...marks].filter(Boolean).join(', '), verdictText(against, comparison)];
+  const text = [speed, ...marks].filter(Boolean).join(', ');
+  return [{ text, figure: speedFigure(against.ratio, side, comparison) }, verdictText(against, comparison)];
+}
+
+function speedFigure(ratio: FigureWithin, side: number, { sides }: LabComparison): ShownFigure {
+  const source = sourceOfSides([sides[0], sides[side]]);
+  return { ...ratio, cells: [], quantity: 'speed', unit: 'x', source, marks: [] };
 }

@@ -32,6 +32,8 @@ export interface ShownColumn extends TableColumn {
   readonly detail?: string | undefined;
   /** Its values are words, which are aligned left. */
   readonly isText?: true;
+  /** Its texts always have their confidence intervals. */
+  readonly hasIntervals?: true;
   /** A heading above neighbouring columns. */
   readonly group?: string | undefined;
   /** The tooltip of its head. */
@@ -133,7 +135,8 @@ export function withIntervals(table: ShownTable, indices: readonly number[] = [.
     figure: TableValue | null | undefined,
     at: number,
   ): Text | string => {
-    const interval = figure && indices.includes(at) ? formatInterval(figure, notationOf(figure, table)) : '';
+    const isWanted = indices.includes(at) && !table.columns[at].hasIntervals;
+    const interval = figure && isWanted ? formatInterval(figure, notationOf(figure, table)) : '';
     return interval === '' ? text : `${text} (${interval})`;
   };
   const rows = table.rows.map((row) => {
