@@ -13,7 +13,7 @@ import { type Bar, groupedBars } from '../charts/grouped-bars.ts';
 import { type ChartSpec, noChart, type View } from '../charts/view.ts';
 
 /** What fits below the bars on a phone. */
-const MAX_TITLE_COLUMNS = 24;
+const MAX_TITLE_COLUMNS = 22;
 
 export default {
   name: 'strategies',
