@@ -50,7 +50,8 @@ export function* mainCsv(main: SpeedTable, { comparison, opening }: Answer): Gen
   for (const table of [main, ...others])
     for (const row of table.rows.filter((own) => table === main || hasTimedWaits(own)))
       for (const [side, { title, machine }] of comparison.sides.entries()) {
-        const { unit, estimate, low, high, source, marks } = row.bySide[side]?.figure ?? {};
+        const { unit, estimate, low, high, source, marks = [] } = row.bySide[side]?.figure ?? {};
+        const speedupMarks = row.styles?.[side].factor?.figure?.marks ?? [];
         const hasSpeedups = row.speedups.some(Boolean);
         const speedup = row.speedups[side];
         const line: Line = {
@@ -69,7 +70,7 @@ export function* mainCsv(main: SpeedTable, { comparison, opening }: Answer): Gen
           speedup_high: speedup?.high,
           differs: row.differs,
           source,
-          marks: marks?.join('; '),
+          marks: [...new Set([...marks, ...speedupMarks])].join('; '),
           ...(estimate !== undefined && measurementsOf(row.runs[side], series)),
         };
         yield csvLine(MAIN_COLUMNS.map((column) => line[column]));

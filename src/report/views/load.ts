@@ -16,6 +16,7 @@ import {
   p99Text,
 } from '../../results/values/load.ts';
 import { lineStyle, MIN_CURVE_POINTS } from '../../results/values/series.ts';
+import type { Mark } from '../../results/values/shown-figure.ts';
 import { costAxis, logAxis, sweptPosition } from '../charts/axis.ts';
 import { band, chartOptions, horizontalLine, verticalLine } from '../charts/options.ts';
 import { dotRows } from '../charts/row-chart.ts';
@@ -88,7 +89,13 @@ function curves(points: readonly LoadPoint[], xs: readonly number[], section: Se
         const y = panel.value(point);
         if (y === null) return [];
         const text = `${nameOf(point, section)}, ${panel.title}: ${panel.text(y)}`;
-        return { x: sweptPosition(point.row.x ?? 0, xs), actual: { x: point.row.x }, y, text };
+        return {
+          x: sweptPosition(point.row.x ?? 0, xs),
+          actual: { x: point.row.x },
+          y,
+          text,
+          marks: marksOf(point, panel),
+        };
       }),
     })),
   );
@@ -122,10 +129,12 @@ function jitterValue(floorNs: number | null): ChartValue[] {
 function coloursOf(points: readonly LoadPoint[], panel: Panel): Json {
   const drawn = points.filter((point) => !point.isSaturated && panel.value(point) !== null);
   const colours = drawn.map(({ row }) => algorithmColour(row.style));
-  const fills = drawn.map(({ isDecidedByMachine }, at) =>
-    panel === P99 && isDecidedByMachine ? 'var(--paper)' : colours[at],
-  );
+  const fills = drawn.map((point, at) => (marksOf(point, panel).includes('unranked') ? 'var(--paper)' : colours[at]));
   return { backgroundColor: fills, pointBackgroundColor: fills, borderColor: colours, pointBorderColor: colours };
+}
+
+function marksOf({ isDecidedByMachine }: LoadPoint, panel: Panel): Mark[] {
+  return panel === P99 && isDecidedByMachine ? ['unranked'] : [];
 }
 
 function stacked(axis: Json, height: number): Json {
@@ -160,7 +169,7 @@ function rows(points: readonly LoadPoint[], section: Section): ChartSpec {
       const x = point.isSaturated ? null : panel.value(point);
       if (x === null) return [];
       const cpu = panel === P99 && point.cpuShare !== null && { figure: `${cpuText(point)} consumer’s CPU` };
-      return { x, y, text: `${names[y]}, ${panel.title}: ${duration(x)}`, ...cpu };
+      return { x, y, text: `${names[y]}, ${panel.title}: ${duration(x)}`, marks: marksOf(point, panel), ...cpu };
     }),
   }));
   const [{ floorNs }] = points;

@@ -7,6 +7,7 @@ import { cellName, sharedTraits } from '../../results/text/cell-name.ts';
 import { operationName } from '../../results/text/operation-name.ts';
 import { sectionScale } from '../../results/text/section-scale.ts';
 import { algorithmColour, backendName } from '../../results/text/series-style.ts';
+import { subjectName } from '../../results/text/subject-name.ts';
 import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
 import { TIME } from '../charts/axis.ts';
 import { type Bar, groupedBars } from '../charts/grouped-bars.ts';
@@ -21,9 +22,11 @@ export default {
   build(record, _section, summary) {
     const scored = summary.rows.filter((row) => row.median !== null).sort(bestFirst);
     if (scored.length === 0) return noChart('no case has a result');
+    const note = controlNote(record, scored);
     return {
       sentence: caption(summary, scored),
       chart: chart(record, summary, scored),
+      ...(note !== undefined && { chartNote: note }),
       table: null,
       repeatsMeasurements: true,
     };
@@ -43,8 +46,21 @@ function caption({ rows }: SectionSummary, scored: readonly SummaryRow[]): strin
   return `${what}; a ${metric.unit === 'ns' ? 'shorter' : 'longer'} bar is faster.${missing}`;
 }
 
+function controlsOf({ subjects }: LabResult): Set<string> {
+  return new Set(subjects.flatMap(({ name, facts }) => (facts.control === undefined ? [] : name)));
+}
+
+/** Without it, the mark of the fastest bar would seem to be misplaced. */
+function controlNote(record: LabResult, scored: readonly SummaryRow[]): string | undefined {
+  const controls = controlsOf(record);
+  const [{ cell: best }] = scored;
+  const competing = scored.filter(({ cell }) => !controls.has(cell.subject));
+  if (!controls.has(best.subject) || competing.length < 2) return undefined;
+  return `${subjectName(best.subject)} is only a baseline, so it is not ranked.`;
+}
+
 function chart(record: LabResult, summary: SectionSummary, scored: readonly SummaryRow[]): ChartSpec {
-  const controls = new Set(record.subjects.flatMap(({ name, facts }) => (facts.control === undefined ? [] : name)));
+  const controls = controlsOf(record);
   const { baseline } = summary;
   const scale = sectionScale(summary);
   const isTime = scored[0].cell.metric.unit === 'ns';
