@@ -95,6 +95,7 @@ test('the README compares machines by the ring, the lock, the counter and the ba
   const text = await renderMachineComparison();
   const rows = [...text.matchAll(/^ {2}([a-z]+)[ *]+(?: +~?[\d.]+ [nµm]s){3}$/gm)];
   expect(rows.map(([, name]) => name)).toEqual(['ring', 'lock', 'counter', 'barrier']);
+  expect(text).toMatch(/The\sring\sis\sring\(\)\sin\sJavaScript/);
   for (const mark of ['*', '~'])
     expect(text.includes(`${mark} ${mark === '*' ? 'The' : 'marks'}`)).toBe(rows.some(([row]) => row.includes(mark)));
 });
