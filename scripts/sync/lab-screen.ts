@@ -1,6 +1,6 @@
 /** The screen of a gallery run, as the lab prints it, for the README and the manual. */
 
-import { GALLERY, readRun } from '../../src/cli/lab/gallery.ts';
+import { readRun, referenceFolder } from '../../src/cli/lab/gallery.ts';
 import { printResult, type Screen, screenOf } from '../../src/cli/lab/print.ts';
 import type { Output } from '../../src/cli/terminal/output.ts';
 import { wrapWidth } from '../../src/io/text-width.ts';
@@ -17,12 +17,10 @@ import { withRows } from './table-excerpt.ts';
 const OPTIONS = { columns: 80, colour: false };
 /** The textbook ring, with each of the headline's two changes, and with both. */
 const README_RINGS: readonly string[] = ['spsc-lamport', 'spsc-padded', 'spsc-cached-packed', 'spsc-cached'];
-/** The reference machine's run of the example has no row with `maxDelayMs`. */
-const MESSAGE_MACHINE = 'xeon-kvm-2c';
 
 /** A lab that is made from a user's file cannot be planned again, so this has the words of the run. */
 export async function renderMessageScreen(): Promise<string> {
-  const { record } = await readRun(`${GALLERY}/${MESSAGE_MACHINE}/${MESSAGE_RUN}`);
+  const { record } = await readRun(`${referenceFolder()}/${MESSAGE_RUN}`);
   return printed(record, { isWhole: false, tables: record.overview.tables.map((table) => shownTable(record, table)) });
 }
 

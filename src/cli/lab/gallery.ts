@@ -32,7 +32,7 @@ export function labPaths(): string[] {
     .sort();
 }
 
-function referenceFolder(): string {
+export function referenceFolder(): string {
   return `${GALLERY}/${readText(join(PROJECT, REFERENCE_FILE)).trim()}`;
 }
 
