@@ -118,7 +118,7 @@ describe('the default run', async () => {
 });
 
 test('a run from before the table of messages gets today’s advice, and keeps its findings about retired sections', async () => {
-  const { record } = await readRun('reports/gallery/zen5-kvm-2c/ringbuf.json.gz');
+  const { record } = await readRun('reports/gallery/zen1-kvm-2c/ringbuf.json.gz');
   expect(record.hasStoredText).toBeUndefined();
   expect(record.overview.choice?.onScreen).toMatch(/integers.*your own message/);
   expect(record.overview.findings.map(({ section }) => section)).toEqual(
