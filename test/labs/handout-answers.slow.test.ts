@@ -36,6 +36,9 @@ const UNMEASURED = [
   'speedup 6 length with ring-per-worker',
 ];
 
+/** Its answer says that the reference machine's run does not decide it. */
+const UNDECIDED = ['false-sharing 5 more nanoseconds'];
+
 /** These answers say that machines differ. */
 const MACHINE_DEPENDENT = ['counters 4', 'litmus 3', 'ringbuf 7 throughput'];
 
@@ -100,7 +103,7 @@ function nameOf(lab: string, { question, prediction }: Asked): string {
 function expectAccepted(lab: string, asked: Asked, mark: Partial<Mark> | undefined): void {
   const name = nameOf(lab, asked);
   if (asked.prediction.asks === 'text' || UNMEASURED.includes(name)) return;
-  expect.soft(mark?.verdict, name).toBe('right');
+  expect.soft(mark?.verdict, name).toBe(UNDECIDED.includes(name) ? 'undecided' : 'right');
 }
 
 function withCasesOf(lab: LabSpec, command: string, record: LabResult): LabResult {
