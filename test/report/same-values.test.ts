@@ -90,3 +90,8 @@ test('a chart says why its shortest bar is not called the fastest', async () => 
   const { page } = await renderReport(await galleryRun('zen3-kvm-2c/locks'), { fileName: 'run.json', sha256: '' });
   expect(page.includes('exchange is only a baseline, so it is not ranked.')).toBe(true);
 });
+
+test('a comparison of runs with latencies at a fixed rate', async () => {
+  const runs = await Promise.all(['zen5-kvm-2c/ringbuf', 'zen3-kvm-2c/ringbuf'].map(galleryRun));
+  expectSameComparedValues(await answerFor(runs.map((run) => sideOf([run]))));
+});

@@ -297,10 +297,14 @@ function valueOn(screen: MachineScreen, column: JoinedColumn, row: number, joine
   const stored = storedValue(screen.found, entry);
   const figure = stored && shownFigure(stored, sourceOf([entry.row.cell]));
   // A word such as `saturated` stands in place of a time, which must get neither a bar nor a value in the CSV file.
-  if (figure === null || (entry.part.text !== undefined && speedOf(entry) > 0)) return { text };
+  if (figure === null || (hasOwnText(entry) && speedOf(entry) > 0)) return { text };
   // The uncertainty of a simulation is the model's error, and a lab's own text may not be in the figure's unit.
   const hasInterval = !entry.row.cell.simulated && entry.part.text === undefined;
   return { text, figure: hasInterval ? figure : { ...figure, low: null, high: null } };
+}
+
+function hasOwnText({ part, row, figure }: Entry): boolean {
+  return figure !== undefined && part.text !== undefined && part.text(row, figure) !== statedValue(figure);
 }
 
 /** Returns a value of the machine's own table. The joined one lacks it if it is of another backend. */
