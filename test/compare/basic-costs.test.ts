@@ -9,7 +9,7 @@ import type { Side } from '../../src/compare/shared/runs/read-sides.ts';
 import { html } from '../../src/io/html/html.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { basicCell, basicCostsIn } from '../../src/results/values/basic-costs.ts';
-import { recordedRun, recordedSide } from '../results/recorded-runs.ts';
+import { recordedRun, recordedSide, withSteadyControl } from '../results/recorded-runs.ts';
 import { collectionOf } from './class.ts';
 import { caveatsOf } from './compare-sides.ts';
 import { shownComparison } from './lab-screens.ts';
@@ -296,8 +296,8 @@ describe('a suite’s own control', () => {
   const slow = machine('b', { 'cas-one-line': 8 });
 
   /** Compares with a suite whose round trip took 300 ns, except in one lab. */
-  async function withRoundTrip(lab: string, ns: number, others: readonly LabResult[] = usual) {
-    const runs = slow.map((run) => {
+  async function withRoundTrip(lab: string, ns: number, others: readonly LabResult[] = usual, suite = slow) {
+    const runs = suite.map((run) => {
       const controlNs = run.lab.name === lab ? ns : 300;
       const cells = run.cells.map((cell) => ({
         ...cell,
@@ -321,6 +321,19 @@ describe('a suite’s own control', () => {
     expect(withheld).toEqual(['handoff', 'latency']);
     expect(comparison.warnings).toEqual([expect.stringMatching(`^b: .*${ns} ns.*latency.*300 ns`)]);
     expect(comparison.screen).not.toContain('8.0x');
+  });
+
+  test('on a virtual machine, one notice says which lab ran at another distance', async () => {
+    const virtual = recordedSide('epyc-kvm-2c', new Set(LABS)).runs.map(
+      ({ record }) => withSteadyControl(record) as LabResult,
+    );
+    const other = virtual.map((run) => ({
+      ...run,
+      runId: `a${run.runId}`,
+      machine: { ...run.machine, id: 'a', label: 'a' },
+    }));
+    const { comparison } = await withRoundTrip('locks', 900, other, virtual);
+    expect(comparison.screen.match(/^AMD EPYC: .*900 ns/gm)).toHaveLength(1);
   });
 
   test('concerns contended rows, but not independent work or labs that are not compared', async () => {

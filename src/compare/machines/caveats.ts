@@ -64,7 +64,11 @@ export function noticesAbout(
   const titles = comparison.sides.map(({ title }) => title);
   const warnings = [
     ...setupWarnings(used, titles, cells),
-    ...used.flatMap((own, side) => [...labDistanceNotes(own, titles[side]), ...otherDistanceNotes(own, titles[side])]),
+    ...used.flatMap((own, side) => {
+      // The warning about a moved lab already gives each lab's round trip.
+      const hasMoved = movedLabs.some(({ record }) => own.includes(record));
+      return [...(hasMoved ? [] : labDistanceNotes(own, titles[side])), ...otherDistanceNotes(own, titles[side])];
+    }),
     ...movedLabWarnings(used, comparison.sides, movedLabs),
     ...unsharedThreadsWarning(matchMachines(sides)),
   ];
