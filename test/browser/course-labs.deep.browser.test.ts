@@ -33,13 +33,4 @@ describeInBrowser("a lab on the course's page", ({ folder, visit }) => {
       expect(await violationsOf(page)).toEqual([]);
     });
   });
-
-  test('a wait that outlasted its trial is shown as a lower bound', LONG, async () => {
-    await visit(`${address}#lab/locks`, {}, async (page) => {
-      await revealAll(page);
-      expect(await page.locator('.recorded').allTextContents()).toContainEqual(
-        expect.stringMatching(/^Recorded: ≥ \d/),
-      );
-    });
-  });
 });

@@ -1,6 +1,7 @@
 /** The course's page shows the recorded tables and charts that each lab's handout refers to. */
 import { expect, test } from 'vitest';
 import { recordedRuns } from '../../src/cli/exercise/recorded-runs.ts';
+import { readRun } from '../../src/cli/lab/gallery.ts';
 import { Handouts } from '../../src/course/browser/write/handouts.ts';
 import { recordedFigures } from '../../src/course/browser/write/recorded-figures.ts';
 import { recordedLab } from '../../src/course/browser/write/recorded-lab.ts';
@@ -38,6 +39,14 @@ test('a question that needs more CPUs than the real run had is answered by the s
     expect.stringMatching(/x slower.*simulated/),
     expect.stringMatching(/x faster.*simulated/),
   ]);
+});
+
+test('a wait that outlasted its trial is shown as a lower bound', async () => {
+  const { record } = await readRun('reports/gallery/zen3-kvm-2c/locks.json.gz');
+  const runs = { ...(await recordedRuns('locks')), real: record };
+  const { rounds } = await recordedLab(await questionsOf('locks'), runs, new Handouts(new Map()), true);
+  const answers = rounds.flatMap(({ questions }) => questions.map(({ recorded }) => recorded));
+  expect(answers).toContainEqual(expect.stringMatching(/^≥ \d/));
 });
 
 test.for(['table:none', 'none/strategies', 'contended/none', 'contended', 'simulated:none/fairness'])(
