@@ -249,7 +249,14 @@ export function expectAgreement(record: LabResult) {
     if ((finding.sentence.match(RATIO) ?? []).length > 1) expect(figure.label, sentence).toBeDefined();
     // Starvation rests on a large ratio and on the count of overtakes, and has no interval.
     if (figure.quantity === 'longest-wait') expect(figure.estimate, sentence).toBeGreaterThanOrEqual(5);
-    else if (cause !== undefined) expect(isClearGain(record, figure), sentence).toBe(true);
+    else if (cause !== undefined) {
+      // A cause follows the last remark, and may explain that one, as for the ring lab's fixed rate.
+      const explained = [figure, ...figuresOf(finding).slice(-1)];
+      expect(
+        explained.some((own) => isClearGain(record, own)),
+        sentence,
+      ).toBe(true);
+    }
   }
   if (findings.length > 0) {
     expect(`${record.headline}.`).toBe(findingText(findings[0]));
