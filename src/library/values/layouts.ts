@@ -11,6 +11,8 @@ interface Source {
   next(): unknown;
 }
 
+type Creator = (source: Source) => object;
+
 /** Compiling takes as long as it saves for about this many objects. */
 const USES_BEFORE_COMPILING = 1000;
 /** Many lists come only a few times, and are not worth a blank object. */
@@ -20,6 +22,10 @@ const USES_BEFORE_KEEPING = 16;
  * class for them exists. Defining the fields creates that class.
  */
 const MAX_ASSIGNED_FIELDS = 16;
+/** A longer literal creates a hash table in Node.js 26. */
+const MAX_LITERAL_FIELDS = 127;
+
+const NULLS: Source = { next: () => null };
 
 /** The canonical form of a small array index. */
 const INDEX = /^(?:0|[1-9]\d{0,8})$/;
@@ -34,7 +40,7 @@ class Layout {
   /** Whether objects inherit one of the keys, so that an assignment may call a setter or fail. */
   readonly #hasInherited: boolean;
   #uses = 0;
-  #literal: ((source: Source) => object) | undefined;
+  #compiled: Creator | undefined;
 
   constructor(keys: readonly string[], words: readonly number[]) {
     this.words = words;
@@ -43,13 +49,15 @@ class Layout {
   }
 
   createObject(source: Source): object {
-    if (this.#literal) return this.#literal(source);
+    if (this.#compiled) return this.#compiled(source);
     const keys = this.#keys;
     const uses = ++this.#uses;
-    if (uses === USES_BEFORE_COMPILING) this.#literal = compileLiteral(keys);
+    const isWide = keys.length > MAX_LITERAL_FIELDS;
+    if (isWide && uses === USES_BEFORE_KEEPING) this.#compiled = compileCopy(keys, this.words[0]);
+    if (!isWide && uses === USES_BEFORE_COMPILING) this.#compiled = compileLiteral(keys);
     if (this.#hasInherited) return defineFields({}, keys, 0, source);
     if (keys.length <= MAX_ASSIGNED_FIELDS) return assignFields({}, keys, keys.length, source);
-    if (uses === USES_BEFORE_KEEPING) this.blank = createWithClass(keys, { next: () => null });
+    if (uses === USES_BEFORE_KEEPING) this.blank = createWithClass(keys, NULLS);
     return uses === 1 ? createWithClass(keys, source) : assignFields({}, keys, keys.length, source);
   }
 }
@@ -78,12 +86,25 @@ function defineFields(object: Fields, keys: readonly string[], skipped: number, 
   return object;
 }
 
-/** V8 creates an object literal several times as fast. Returns undefined if the program forbids code generation. */
-function compileLiteral(keys: readonly string[]): ((source: Source) => object) | undefined {
+/** V8 creates an object literal several times as fast. */
+function compileLiteral(keys: readonly string[]): Creator | undefined {
   // In a literal, `__proto__` sets the prototype unless the key is computed.
   const fields = keys.map((key) => `${key === '__proto__' ? '["__proto__"]' : JSON.stringify(key)}: source.next()`);
+  return compile('source', `return { ${fields.join(', ')} };`);
+}
+
+/** V8 copies a blank object at once, but only in a function that sees few hidden classes. The hash makes each function distinct. */
+function compileCopy(keys: readonly string[], hash: number): Creator | undefined {
+  const copy = compile<Fields, Fields>('blank', `return { ...blank }; // ${hash}`);
+  if (copy === undefined) return undefined;
+  const blank = defineFields({}, keys, 0, NULLS);
+  return (source) => assignFields(copy(blank), keys, keys.length, source);
+}
+
+/** Returns undefined if the program forbids code generation. */
+function compile<Argument, Result>(parameter: string, body: string): ((argument: Argument) => Result) | undefined {
   try {
-    return new Function('source', `return { ${fields.join(', ')} };`) as never;
+    return new Function(parameter, body) as never;
   } catch (error) {
     if ((error as Error).name === 'EvalError') return undefined;
     throw error;

@@ -77,6 +77,8 @@ test('any other value is either left to V8, or arrives as its structured clone',
 test('an object is the same however often its keys have come', () => {
   const wide = Array.from({ length: 40 }, (_, at) => `column ${at}`);
   const lists = [[], ['3', '70000'], ['3', '__proto__', '007'], ['é', '€'], wide, [...wide, 'valueOf', '__proto__']];
+  const beyondLiterals = Array.from({ length: 130 }, (_, at) => `column ${at}`);
+  lists.push(beyondLiterals, ['7', '__proto__', ...beyondLiterals, 'constructor']);
   for (const names of lists) {
     const value = Object.fromEntries(names.map((name, at) => [name, [at]]));
     const copies = roundTrip(Array.from({ length: 1100 }, () => structuredClone(value))) as object[];

@@ -20,6 +20,7 @@ const KINDS: Record<string, (id: number) => unknown> = {
       list(12, (at) => `${id}`.padEnd(16, at % 4 ? 'x' : '€')),
     ),
   'many fields': (id) => record(`field ${id % 3} `, list(50, Number)),
+  'hundreds of fields': () => record('column ', list(200, Number)),
   'a field named constructor': (id) => list(8, (lap) => ({ id, lap, constructor: null })),
 };
 
