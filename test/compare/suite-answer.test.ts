@@ -84,6 +84,21 @@ describe('four machines', () => {
   });
 });
 
+test.for([
+  [['ringbuf', 'counters'], { locks: 8 }, 'with the lock, and 1 of the 2 comparable benchmarks ties'],
+  [['ringbuf', 'counters'], { locks: 8, barriers: 8 }, 'and none of the 2 comparable benchmarks ties'],
+  [['ringbuf', 'counters'], {}, 'so both comparable benchmarks tie'],
+  [['ringbuf', 'counters', 'barriers'], { locks: 8 }, 'and the only comparable benchmark does not tie'],
+] as const)('rows with different code are not counted: %j, slowed by %j', async ([changed, factors, expected]) => {
+  const withCode = (runs: LabResult[], hash: string): LabResult[] =>
+    runs.map((run) => {
+      if (!changed.some((name) => name === run.lab.name)) return run;
+      return { ...run, cells: run.cells.map((cell) => ({ ...cell, subjectCodeHash: hash, usedCode: undefined })) };
+    });
+  const { lead } = await onMachines(withCode(SUITE, 'old'), withCode(slowed(factors), 'new'));
+  expect(lead).toContain(expected);
+});
+
 test('a noisy value keeps its mark on the screen and on the slide', async () => {
   const noisy = SUITE.map((run) => ({
     ...run,

@@ -63,7 +63,7 @@ function pairSentence({ side, judged, leftOut }: Pair, reference: number, contex
   const [own, other] = [reference, side].map((at) => context.sides[at].title);
   const wins = [reference, side].map((at) => winsOf(at, judged)).filter(({ length }) => length > 0);
   const claims = wins.sort((a, b) => b.length - a.length).map((contests) => claimOf(contests, context));
-  const ties = tieText(judged.filter(({ lead }) => !lead.isClear).length, judged.length + leftOut.length);
+  const ties = tieText(judged.filter(({ lead }) => !lead.isClear).length, judged.length, leftOut.length > 0);
   const verdict =
     claims.length > 0
       ? `${claims.join(', but ')}, and ${ties}`
@@ -107,9 +107,12 @@ function claimOf(wins: readonly Judged[], context: Context): string {
   return `${pairWords(wins[0].lead, context).clause(factors)} with ${kindsIn(wins)}`;
 }
 
-function tieText(ties: number, total: number): string {
-  if (ties === total) return `${total === 2 ? 'both' : `all ${total}`} benchmarks tie`;
-  return `${ties || 'none'} of the ${total} benchmarks ${ties > 1 ? 'tie' : 'ties'}`;
+/** @param isPartial - whether the table has rows that are not among the `total`. */
+function tieText(ties: number, total: number, isPartial: boolean): string {
+  if (total === 1) return `the only comparable benchmark ${ties === 1 ? 'ties' : 'does not tie'}`;
+  const benchmarks = isPartial ? 'comparable benchmarks' : 'benchmarks';
+  if (ties === total) return `${total === 2 ? 'both' : `all ${total}`} ${benchmarks} tie`;
+  return `${ties || 'none'} of the ${total} ${benchmarks} ${ties > 1 ? 'tie' : 'ties'}`;
 }
 
 /** `the ring and the lock` */
