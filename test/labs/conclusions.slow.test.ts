@@ -119,7 +119,7 @@ describe.for(['locks', 'barriers', 'counters', 'rwlocks', 'structures', 'delegat
           cells: whole.cells.map((cell) => ({ ...cell, trials: cell.trials.slice(0, 2) })),
         }),
       );
-      expect(record.headline).toBe('No recommendation yet: it needs a run that is not interrupted');
+      expect(record.headline).toBe('No conclusion yet: it needs a run that is not interrupted');
       expect(record.overview.choice).toBeUndefined();
       expect(text).not.toMatch(/\b(?:[Uu]se|[Kk]eep) |import /);
     });

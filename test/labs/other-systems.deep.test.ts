@@ -91,7 +91,7 @@ describe.for([...labs.values()])('$name', (lab) => {
     const run = runOn(lab, system);
     const { headline, overview } = run.record;
     const said = [headline, ...overview.findings.map(findingText)];
-    expect(said.filter((text) => /undefined|NaN|No recommendation/.test(text))).toEqual([]);
+    expect(said.filter((text) => /undefined|NaN|No (conclusion|recommendation)/.test(text))).toEqual([]);
     expect(run.plan.notMeasured.filter(({ reason }) => /Expected to know|nothing here/.test(reason))).toEqual([]);
     // Invented trials lack some figures on every system.
     onLinux ??= runOn(lab, LINUX);
@@ -121,7 +121,7 @@ const headlineOn = (name: string, system: System): string => runOn(labs.get(name
 test('without pinning, latency and ladder measure between threads, and name no distance', () => {
   for (const system of [SYSTEMS.macOS, SYSTEMS['Linux without koffi']])
     expect(notesOf(runOn(labs.get('latency')!, system).record)).toMatch(/distances.*pinned/);
-  expect(headlineOn('ladder', SYSTEMS.macOS)).not.toMatch(/another core|No recommendation/);
+  expect(headlineOn('ladder', SYSTEMS.macOS)).not.toMatch(/another core|No conclusion/);
 });
 
 test('with a 15.6 ms timer, tail counts no slow requests, and says why', () => {

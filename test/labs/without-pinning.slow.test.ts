@@ -52,7 +52,7 @@ describe.for(Object.keys(MACHINES))('%s', (machine) => {
     const { plan, record } = runOn(name, machine);
     const { headline, overview, sections } = record;
     const said = [headline, ...overview.findings.map(findingText)];
-    expect(said.filter((text) => /undefined|NaN|--thorough|No recommendation/.test(text))).toEqual([]);
+    expect(said.filter((text) => /undefined|NaN|--thorough|No (conclusion|recommendation)/.test(text))).toEqual([]);
     expect(new Set(takeawaysOf(record).map(({ section }) => section))).toEqual(new Set(sections.map(({ id }) => id)));
     if (MACHINES[machine][1] === 'none')
       expect(new Set(plan.cells.map(({ placement }) => placement.policy))).toEqual(new Set(['none']));
