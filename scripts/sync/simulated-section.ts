@@ -13,7 +13,7 @@ const SHOWN_LAB = 'numa';
 const MEANING = `On *simulated* machines, a [cache-coherence model](reference/simulated.md) times the same algorithms on many more CPUs. Compare simulated values only
 with each other. Core-to-core latencies are inputs of the model, not results.`;
 
-const ACCURACY = `A ratio below ${MODEL_MARGIN.distance}x is within [the model's error](reference/simulated.md#accuracy).`;
+const ACCURACY = `A ratio is within [the model's error](reference/simulated.md#accuracy) unless its whole confidence interval is above ${MODEL_MARGIN.distance}x.`;
 
 /** @param titles - of the labs, by name. */
 export function renderSimulated(simulated: readonly GalleryRecord[], titles: ReadonlyMap<string, string>): string {

@@ -59,7 +59,7 @@ export function renderSpeedups(machines: readonly RealRings[]): string {
 export function renderSpeedupRange(machines: readonly RealRings[]): string {
   const speedups = machines.flatMap(({ near, far }) => (far ? [near.speedup, far.speedup] : near.speedup));
   const [lowest, middle, highest] = [Math.min(...speedups), median(speedups), Math.max(...speedups)].map(shortTimes);
-  return `On our ${machines.length} recorded machines, both changes together gain between ${lowest} and ${highest} in WebAssembly, with a median of ${middle}.`;
+  return `In ${speedups.length} measurements on our ${machines.length} recorded machines, both changes together gain between ${lowest} and ${highest}, with a median of ${middle}.`;
 }
 
 export function renderSlowdowns(machines: readonly RealRings[]): string {
