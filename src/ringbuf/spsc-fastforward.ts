@@ -143,7 +143,7 @@ export default {
   batches: 'at-once',
   progress: 'wait-free',
   useWhen:
-    'you compare ring designs: it beats spsc-cached only in the lab’s WebAssembly loop, and not when a program calls it',
+    'you compare ring designs: its throughput beats spsc-cached only in the lab’s WebAssembly loop, not in a program',
   restrictions: ['two words per item'],
   sources: [{ who: 'Giacomoni, Moseley & Vachharajani', year: 2008, what: 'FastForward, PPoPP' }],
   layout: { HEAD, TAIL, MASK, SLOTS },
