@@ -105,7 +105,9 @@ test('the range of the ring’s gain covers every machine at each of its distanc
     { near: { speedup: 15 }, far: { speedup: 2.4 } },
     { near: { speedup: 4.6 }, far: undefined },
   ];
-  expect(renderSpeedupRange(machines as RealRings[])).toMatch(/2 recorded machines.* 2\.4x and 15x .* median of 4\.6x/);
+  expect(renderSpeedupRange(machines as RealRings[])).toMatch(
+    /3 measurements .* 2 recorded machines.* 2\.4x and 15x, .* median of 4\.6x/,
+  );
 });
 
 test('of two middle runs, the one with the lower speedup is shown', () => {
